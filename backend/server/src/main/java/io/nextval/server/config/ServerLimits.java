@@ -98,8 +98,22 @@ public enum ServerLimits {
     /** The slowest client has left the most unread for the longest. */
     UNREAD_REPLIES_BYTES(96 << 20, "bytes of unread replies in total", "the slowest is closed"),
 
-    /** Requests are answered quickly, so the longest idle connection has none in progress. */
-    HTTP_CONNECTIONS(256, "HTTP connections", "the longest idle is closed"),
+    /** A small heap lowers it, as at the other ports. */
+    HTTP_CONNECTIONS(
+            CONNECTIONS.value,
+            "HTTP connections without a request in progress",
+            "the longest idle gets 503, and is closed"),
+
+    /** Each may hold a large reply that its client does not read. */
+    HTTP_PAGES(256, "requests in progress for pages, metrics and health", "the oldest gets 503"),
+
+    /** So that every connection can hold a request of ordinary size. */
+    HTTP_SMALL_REQUEST_BYTES(
+            8_192,
+            "bytes of an HTTP request, with 128 for each line, before it counts as large",
+            "counts as large"),
+
+    HTTP_LARGE_REQUESTS(256, "large HTTP requests in progress", "503"),
 
     HTTP_MILLIS(5_000, "milliseconds for an HTTP request to arrive", "closed"),
 
@@ -112,8 +126,8 @@ public enum ServerLimits {
 
     HTTP_BODY_BYTES(8_192, "bytes of an HTTP request body", "413"),
 
-    /** Calls wait during an election, but do not delay health checks or the page. */
-    HTTP_CALLS(256, "HTTP API calls in progress", "503"),
+    /** Calls wait during an election, but do not delay health checks. A small heap lowers it. */
+    HTTP_CALLS(CONNECTIONS.value, "HTTP API calls in progress", "503"),
 
     /** Longer than an election, but short enough that the client still gets the error. */
     HTTP_CALL_MILLIS(15_000, "milliseconds for the statement of an HTTP API call", "503, 504"),

@@ -170,7 +170,8 @@ public final class Node implements AutoCloseable {
                                 tls::certificateEnds));
         http.addPage("/metrics", page::answer);
         http.countClientsIn(meters.clients());
-        opened(SequenceApi.serve(http, gateway));
+        SequenceApi.serve(http, gateway);
+        opened(http::awaitCalls); // a node that fails also lets the calls end before its groups
         if (needsUsers()) {
             opened(new FirstSuperuser(config.security(), joined, announcement, this::fail));
         }

@@ -37,7 +37,7 @@ public final class Page implements AutoCloseable {
     private final ClusterStatusCollector clusterStatus;
     private final SequenceIndex sequences;
 
-    /** The queue is bounded by {@link ServerLimits#HTTP_CONNECTIONS}: one task per connection. */
+    /** The queue is bounded by {@link ServerLimits#HTTP_PAGES}: one task per request. */
     private final ScheduledExecutorService thread =
             Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("page"));
 

@@ -5,6 +5,7 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpUtil;
+import io.nextval.server.endpoint.gateway.GatewayUser;
 import io.nextval.server.endpoint.listener.ClientAddresses;
 import io.nextval.server.instruments.ClientActivity;
 
@@ -50,6 +51,17 @@ final class ApiDispatcher {
         if (handler == null) {
             return HttpReply.text(503, "this node is starting; try again soon").now();
         }
+        return authorizer.authorizeApi(
+                channel, request, client -> call(handler, client, channel, request, body));
+    }
+
+    /** Decodes only after the login, so that a request that waits for it takes little memory. */
+    private CompletableFuture<HttpReply> call(
+            HttpHandler handler,
+            GatewayUser client,
+            Channel channel,
+            HttpRequest request,
+            String body) {
         List<String> path;
         Map<String, List<String>> parameters = new HashMap<>();
         try {
@@ -73,25 +85,20 @@ final class ApiDispatcher {
                                     + " percent sign as %25, or use curl --data-urlencode 'key=any text'")
                     .now();
         }
-        return authorizer.authorizeApi(
-                channel,
-                request,
-                client -> {
-                    clients.of(
-                                    "http",
-                                    client.user().userName(),
-                                    request.headers().get(HttpHeaderNames.USER_AGENT, ""),
-                                    ClientAddresses.connection(channel).address())
-                            .call();
-                    return handler.handle(
-                            new AuthorizedRequest(
-                                    request.method().name(),
-                                    path,
-                                    parameters,
-                                    client.user(),
-                                    client.password(),
-                                    request.headers()));
-                });
+        clients.of(
+                        "http",
+                        client.user().userName(),
+                        request.headers().get(HttpHeaderNames.USER_AGENT, ""),
+                        ClientAddresses.connection(channel).address())
+                .call();
+        return handler.handle(
+                new AuthorizedRequest(
+                        request.method().name(),
+                        path,
+                        parameters,
+                        client.user(),
+                        client.password(),
+                        request.headers()));
     }
 
     private static boolean isForm(HttpRequest request) {

@@ -56,10 +56,12 @@ final class HttpExchanges extends SimpleChannelInboundHandler<HttpObject> {
     private final Answers answers;
     private @Nullable HttpRequest request;
     private RequestBody body = new RequestBody(0);
+
+    /** Whether the connection's last reply has been chosen. */
     private boolean ended;
 
     /** Whether the current request is a HEAD, whose response has no body. */
-    private volatile boolean headOnly;
+    private boolean headOnly;
 
     HttpExchanges(HttpConnections connections, RequestDecoder decoder, Answers answers) {
         this.decoder = decoder;
@@ -99,7 +101,10 @@ final class HttpExchanges extends SimpleChannelInboundHandler<HttpObject> {
             } else {
                 connections.awaitAnswer(context.channel());
             }
-            answer(context, begun, body.text());
+            if (!ended) {
+                answer(context, begun, body.text());
+            }
+            body = new RequestBody(0);
         }
     }
 
@@ -163,7 +168,7 @@ final class HttpExchanges extends SimpleChannelInboundHandler<HttpObject> {
                                         ApiDispatcher.isApiRequest(asked)
                                                 ? ProblemDetails.of(made)
                                                 : made)
-                        .thenAccept(made -> send(context, made, stays));
+                        .thenAcceptAsync(made -> send(context, made, stays), context.executor());
     }
 
     private static HttpReply failed(Throwable problem) {
@@ -180,17 +185,28 @@ final class HttpExchanges extends SimpleChannelInboundHandler<HttpObject> {
     }
 
     private void end(ChannelHandlerContext context, HttpReply answer) {
-        ended = true;
         decoder.discard();
         send(context, answer, false);
     }
 
-    /** Thread-safe. */
+    @Override
+    public void userEventTriggered(ChannelHandlerContext context, Object event) {
+        if (event instanceof HttpConnections.Overload overload) {
+            end(context, overload.reply());
+        } else {
+            context.fireUserEventTriggered(event);
+        }
+    }
+
     private void send(ChannelHandlerContext context, HttpReply answer, boolean keepAlive) {
+        if (ended) {
+            return;
+        }
         boolean stays =
                 keepAlive
                         && !connections.isStopping()
                         && !"close".equals(answer.headers().get("Connection"));
+        ended = !stays;
         if (context.executor().isShuttingDown()) {
             return; // the connection closes with its event loop, and Netty would log an error
         }

@@ -11,9 +11,9 @@ import io.netty.handler.codec.http.HttpResponseEncoder;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.netty.util.concurrent.Promise;
 import io.nextval.client.settings.Password;
+import io.nextval.server.config.HeapPlan;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.SecurityConfig;
-import io.nextval.server.config.ServerLimits;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.instruments.ClientActivity;
 import io.nextval.server.security.auth.Authenticator;
@@ -48,7 +48,7 @@ public final class HttpPort implements AutoCloseable {
     private static final long CALLS_MILLIS = 2_000;
 
     private final EventLoopGroup loop = EventLoops.of("http", 1);
-    private final HttpConnections connections = new HttpConnections();
+    private final HttpConnections connections;
     private final Map<String, HttpHandler> healthChecks = new ConcurrentHashMap<>();
     private final Map<String, HttpHandler> pages = new ConcurrentHashMap<>();
     private final Set<String> confidential = ConcurrentHashMap.newKeySet();
@@ -71,6 +71,20 @@ public final class HttpPort implements AutoCloseable {
             Authenticator authenticator,
             ServerTls tls,
             Supplier<CompletableFuture<String>> missing) {
+        this(http, security, authenticator, tls, missing, HeapPlan.OF_JVM.connections());
+    }
+
+    /**
+     * @param limit of the idle connections, and separately of the API calls in progress
+     */
+    HttpPort(
+            HostPort http,
+            SecurityConfig security,
+            Authenticator authenticator,
+            ServerTls tls,
+            Supplier<CompletableFuture<String>> missing,
+            int limit) {
+        connections = new HttpConnections(limit);
         healthChecks.put("/health/live", request -> HttpReply.text(200, "live").now());
         check("/health/ready", missing);
         InetSocketAddress wanted = http.toSocketAddress();
@@ -82,7 +96,7 @@ public final class HttpPort implements AutoCloseable {
                         .group(loop)
                         .channel(NioServerSocketChannel.class)
                         .option(ChannelOption.SO_REUSEADDR, true)
-                        .option(ChannelOption.SO_BACKLOG, ServerLimits.HTTP_CONNECTIONS.asInt())
+                        .option(ChannelOption.SO_BACKLOG, limit)
                         .childHandler(
                                 new ChannelInitializer<Channel>() {
                                     @Override
@@ -123,7 +137,7 @@ public final class HttpPort implements AutoCloseable {
 
     private void open(Channel channel, ServerTls tls) {
         connections.admit(channel);
-        RequestDecoder decoder = new RequestDecoder();
+        RequestDecoder decoder = new RequestDecoder(connections);
         channel.pipeline()
                 .addLast(new WrongProtocolHint(WrongProtocolHint.Port.HTTP))
                 .addLast(tls.httpHandler())

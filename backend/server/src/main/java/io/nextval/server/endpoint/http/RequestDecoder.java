@@ -17,6 +17,11 @@ import java.util.List;
 final class RequestDecoder extends HttpRequestDecoder {
     private static final int HEADER_BYTES_MAX = ServerLimits.HTTP_HEADER_BYTES.asInt();
 
+    private static final int SMALL_BYTES_MAX = ServerLimits.HTTP_SMALL_REQUEST_BYTES.asInt();
+
+    /** The heap that a decoded header takes besides its text. */
+    private static final int LINE_BYTES = 128;
+
     private enum Mode {
         DECODING,
         PAUSED,
@@ -25,20 +30,43 @@ final class RequestDecoder extends HttpRequestDecoder {
 
     private Mode mode = Mode.DECODING;
 
-    RequestDecoder() {
+    private final HttpConnections connections;
+
+    /** The estimated size of the current request, as far as it has been decoded. */
+    private int requestBytes;
+
+    RequestDecoder(HttpConnections connections) {
         super(
                 new HttpDecoderConfig()
                         .setMaxInitialLineLength(HEADER_BYTES_MAX)
                         .setMaxHeaderSize(HEADER_BYTES_MAX));
+        this.connections = connections;
     }
 
     @Override
     protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out)
             throws Exception {
         switch (mode) {
-            case DECODING -> super.decode(context, in, out);
+            case DECODING -> {
+                int start = in.readerIndex();
+                super.decode(context, in, out);
+                count(context, in, start);
+            }
             case DISCARDING -> in.skipBytes(in.readableBytes());
             case PAUSED -> {}
+        }
+    }
+
+    /** Reports the request once it has become large. */
+    private void count(ChannelHandlerContext context, ByteBuf in, int start) {
+        if (requestBytes > SMALL_BYTES_MAX) {
+            return;
+        }
+        for (int i = start; i < in.readerIndex(); i++) {
+            requestBytes += in.getByte(i) == '\n' ? LINE_BYTES : 1;
+        }
+        if (requestBytes > SMALL_BYTES_MAX) {
+            connections.holdLarge(context.channel());
         }
     }
 
@@ -54,10 +82,11 @@ final class RequestDecoder extends HttpRequestDecoder {
      */
     void resume(ChannelHandlerContext context) {
         ChannelHandlerContext own = context.pipeline().context(this);
-        if (own == null || !context.channel().isActive()) {
+        if (own == null || !context.channel().isActive() || mode == Mode.DISCARDING) {
             return;
         }
         mode = Mode.DECODING;
+        requestBytes = 0;
         if (actualReadableBytes() > 0) {
             try {
                 channelRead(own, Unpooled.EMPTY_BUFFER);

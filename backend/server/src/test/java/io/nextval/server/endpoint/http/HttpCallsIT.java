@@ -20,7 +20,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -204,25 +203,5 @@ final class HttpCallsIT {
         tellWhatIsCalled();
         assertThat(post("/v1/any", "Expect: 100-continue\r\n" + form(3), "a=b"))
                 .startsWith("HTTP/1.1 100 Continue\r\n\r\nHTTP/1.1 200 ");
-    }
-
-    @Test
-    void newConnectionsDoNotEvictACallInProgress() throws IOException {
-        CompletableFuture<HttpReply> late = new CompletableFuture<>();
-        port.setApi(call -> late);
-        List<Socket> others = new ArrayList<>();
-        try (Socket call = say("POST /v1/any HTTP/1.1\r\nHost: " + own() + "\r\n\r\n")) {
-            for (int i = 0; i < 2 * ServerLimits.HTTP_CONNECTIONS.asInt(); i++) {
-                others.add(say("G"));
-            }
-            assertThat(others.get(0).getInputStream().read()).isEqualTo(-1);
-            late.complete(HttpReply.text(200, "late"));
-            byte[] begin = call.getInputStream().readNBytes(12);
-            assertThat(new String(begin, StandardCharsets.US_ASCII)).isEqualTo("HTTP/1.1 200");
-        } finally {
-            for (Socket other : others) {
-                other.close();
-            }
-        }
     }
 }

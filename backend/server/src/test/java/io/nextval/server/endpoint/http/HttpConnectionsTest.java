@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 final class HttpConnectionsTest {
     private static final long LATE_MILLIS = 100;
 
-    private final HttpConnections connections = new HttpConnections();
+    private final HttpConnections connections = new HttpConnections(1);
     private final EmbeddedChannel channel = new EmbeddedChannel();
 
     private void pass(long millis) {

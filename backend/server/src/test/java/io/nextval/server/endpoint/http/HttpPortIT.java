@@ -29,6 +29,7 @@ import java.util.stream.IntStream;
 /** The HTTP port on real sockets, with valid and invalid requests. */
 @Timeout(60)
 final class HttpPortIT {
+    private static final int LIMIT = 256;
     private static final int PATIENCE_MILLIS = 40_000;
     private static final String CALL = "POST /v1/call HTTP/1.1\r\nHost: 127.0.0.1\r\n\r\n";
 
@@ -40,7 +41,8 @@ final class HttpPortIT {
                     SecurityConfig.TRUST,
                     new Authenticator(SecurityConfig.TRUST, new Nobody()),
                     ServerTls.OFF,
-                    () -> CompletableFuture.completedFuture(missing));
+                    () -> CompletableFuture.completedFuture(missing),
+                    LIMIT);
 
     private static final class Nobody implements LoginUsers {
         @Override

@@ -52,14 +52,16 @@ final class LimitTests {
             case UNREAD_REPLY_MILLIS -> "LimitsIT.endsAConnectionThatReadsNothingForTooLong";
             case UNREAD_REPLIES_BYTES ->
                     "LimitsIT.disconnectsClientsWhoseUnreadRepliesExceedTheTotalLimit";
-            case HTTP_CONNECTIONS ->
-                    "HttpPortIT.answersWhileAThousandClientsSendIncompleteRequests";
+            case HTTP_CONNECTIONS -> "HttpLimitsIT.answersTheConnectionThatANewOneDisplaces";
+            case HTTP_PAGES -> "HttpLimitsIT.answersThePageRequestThatANewOneDisplaces";
+            case HTTP_SMALL_REQUEST_BYTES, HTTP_LARGE_REQUESTS ->
+                    "HttpLimitsIT.limitsOnlyLargeRequests";
             case HTTP_MILLIS -> "HttpPortIT.timesOutAnIncompleteRequest";
             case HTTP_IDLE_MILLIS -> "HttpConnectionsTest.endsAConnectionThatIsNotUsedAgain";
             case HTTP_ANSWER_MILLIS -> "HttpPortIT.closesAConnectionWhoseResponseIsNotReadyInTime";
             case HTTP_HEADER_BYTES -> "HttpPortIT.refusesOversizedAndMalformedRequests";
             case HTTP_BODY_BYTES -> "HttpCallsIT.refusesABodyThatIsTooLongOrNotAForm";
-            case HTTP_CALLS -> "LostMajorityIT.callsFailWithAnErrorAndDoNotBlockOtherRequests";
+            case HTTP_CALLS -> "HttpLimitsIT.refusesCallsBeyondTheLimitButNoHealthCheck";
             case HTTP_CALL_MILLIS ->
                     "LostMajorityIT.callsFailWithAnErrorAndDoNotBlockOtherRequests";
             case HTTP_COUNT -> "SequenceApiIT.givesExactlyTheResponsesOfTheOpenApiFile";

@@ -8,7 +8,6 @@ import io.nextval.server.endpoint.http.HttpHandler;
 import io.nextval.server.endpoint.http.HttpPort;
 import io.nextval.server.endpoint.http.HttpReply;
 import io.nextval.server.endpoint.http.ProblemDetails;
-import io.nextval.sql.error.SqlState;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,24 +18,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Routes the API requests under {@code /v1/sequences}. The HTTP port calls it on its event loop;
- * each request but a draw then waits for the cluster on a gateway thread. The node opens and closes
- * it.
+ * each request but a draw then waits for the cluster on a gateway thread.
  */
-public final class SequenceApi implements HttpHandler, AutoCloseable {
-    private static final int CALLS_MAX = ServerLimits.HTTP_CALLS.asInt();
-
+public final class SequenceApi implements HttpHandler {
     /**
      * The longest wait for a gateway thread. Together with a login and a statement, it must stay
      * below the port's timeout for a reply.
      */
     private static final long WAIT_MILLIS = 5_000;
-
-    private static final long CLOSE_MILLIS = 2_000;
 
     /**
      * The application name in the audit log. It is fixed, because each name would need its own
@@ -47,19 +39,16 @@ public final class SequenceApi implements HttpHandler, AutoCloseable {
     private static final String SEQUENCES = "sequences";
 
     private final Gateway gateway;
-    private final Semaphore calls = new Semaphore(CALLS_MAX);
 
     private SequenceApi(Gateway gateway) {
         this.gateway = gateway;
     }
 
     /** Registers the API and its OpenAPI description with the port. */
-    public static SequenceApi serve(HttpPort http, Gateway gateway) {
-        SequenceApi api = new SequenceApi(gateway);
-        http.setApi(api);
+    public static void serve(HttpPort http, Gateway gateway) {
+        http.setApi(new SequenceApi(gateway));
         HttpReply description = description();
         http.addPage("/openapi.yaml", request -> description.now());
-        return api;
     }
 
     private static HttpReply description() {
@@ -91,14 +80,6 @@ public final class SequenceApi implements HttpHandler, AutoCloseable {
                     .with("Allow", allowed)
                     .now();
         }
-        if (!calls.tryAcquire()) {
-            return ProblemDetails.of(
-                            503,
-                            "too many API requests are in progress on this node",
-                            SqlState.INSUFFICIENT_RESOURCES,
-                            "try again soon, or use another node")
-                    .now();
-        }
         boolean draws =
                 request.path().size() == 3
                         && List.of(DrawOperation.NEXT, DrawOperation.NEXTCODE)
@@ -106,8 +87,7 @@ public final class SequenceApi implements HttpHandler, AutoCloseable {
         CompletableFuture<HttpReply> drawn =
                 draws ? DrawOperation.withoutThread(gateway, request) : null;
         return (drawn != null ? drawn : gateway.run(WAIT_MILLIS, () -> execute(request, operation)))
-                .exceptionally(problem -> ApiErrors.answer(problem, request))
-                .whenComplete((answer, problem) -> calls.release());
+                .exceptionally(problem -> ApiErrors.answer(problem, request));
     }
 
     /** Returns the operations for the request's path, by HTTP method. */
@@ -152,18 +132,6 @@ public final class SequenceApi implements HttpHandler, AutoCloseable {
         GatewayUser user = new GatewayUser(request.user(), request.password());
         try (Connection connection = gateway.open(user, APPLICATION, millis)) {
             return operation.on(connection);
-        }
-    }
-
-    /**
-     * Waits briefly for requests in progress, whose clients would otherwise not learn the outcome.
-     */
-    @Override
-    public void close() {
-        try {
-            var unused = calls.tryAcquire(CALLS_MAX, CLOSE_MILLIS, TimeUnit.MILLISECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         }
     }
 }

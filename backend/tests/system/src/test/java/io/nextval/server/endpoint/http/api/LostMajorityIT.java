@@ -25,7 +25,7 @@ import java.util.concurrent.TimeUnit;
 @Timeout(240)
 @Tag("nightly")
 final class LostMajorityIT {
-    private static final int BEYOND = 20;
+    private static final int CALLERS = 400;
     private static final String NEXT = "/v1/sequences/builds/next";
 
     @TempDir Path directory;
@@ -41,8 +41,7 @@ final class LostMajorityIT {
             List<CompletableFuture<HttpResponse<String>>> calls =
                     callsDuring(caller, nodes.node(3)::close);
 
-            int most = ServerLimits.HTTP_CALLS.asInt();
-            for (int i = 0; i < most + BEYOND; i++) {
+            for (int i = 0; i < CALLERS; i++) {
                 calls.add(caller.begin("POST", NEXT));
             }
             long begun = System.nanoTime();
@@ -54,7 +53,6 @@ final class LostMajorityIT {
                     .isLessThan(
                             TimeUnit.MILLISECONDS.toNanos(ServerLimits.HTTP_CALL_MILLIS.value()));
 
-            int tooMany = 0;
             int unknown = 0;
             for (CompletableFuture<HttpResponse<String>> each : calls) {
                 HttpResponse<String> answer = each.get(Timeouts.seconds(60), TimeUnit.SECONDS);
@@ -63,13 +61,12 @@ final class LostMajorityIT {
                     continue; // before the majority was lost
                 }
                 assertThat(answer.statusCode()).as(answer.body()).isIn(503, 504);
-                tooMany += answer.body().contains("too many API requests") ? 1 : 0;
+                assertThat(answer.body()).doesNotContain("too many API requests");
                 if (answer.statusCode() == 504) {
                     assertThat(answer.body()).contains("outcome unknown", "Idempotency-Key");
                     unknown++;
                 }
             }
-            assertThat(tooMany).isGreaterThanOrEqualTo(BEYOND);
             assertThat(unknown).isPositive();
         }
     }
