@@ -143,7 +143,15 @@ public final class Node implements AutoCloseable {
         Gateway gateway = opened(new Gateway(listener.address(), tls));
         HostPort postgres = config.postgres();
         if (postgres != null) {
-            postgresPort = opened(new PostgresPort(postgres, authenticator, gateway, tls, meters));
+            postgresPort =
+                    opened(
+                            new PostgresPort(
+                                    postgres,
+                                    authenticator,
+                                    gateway,
+                                    tls,
+                                    meters,
+                                    this::hearsAnyLeader));
         }
         auditStart(groups, listener);
         ClusterView joined = groups.join(listener.address(), http.address(), closing::get);
@@ -211,6 +219,12 @@ public final class Node implements AutoCloseable {
         SequenceInfo known =
                 replica == null ? null : replica.lastKnown(state -> state.sequenceInfo(id));
         return known == null ? Long.toString(id) : known.schema() + '.' + known.name();
+    }
+
+    private boolean hearsAnyLeader() {
+        ClusterView joined = view;
+        return joined != null
+                && joined.replicas().stream().anyMatch(replica -> !replica.leader().isEmpty());
     }
 
     private boolean needsUsers() {

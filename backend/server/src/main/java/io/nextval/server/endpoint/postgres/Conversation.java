@@ -127,16 +127,17 @@ final class Conversation {
             NextvalConnection connection,
             Output output,
             ClientInfo client,
-            SessionMemory memory) {
+            SessionMemory memory,
+            Standby standby) {
         this.channel = channel;
         this.gateway = gateway;
         this.connection = connection;
         this.session = connection.session();
         this.output = output;
-        this.run = new StatementRun(connection, output, client, memory);
+        this.run = new StatementRun(connection, output, client, memory, standby);
         this.memory = memory;
         this.kept = new SessionObjects(memory);
-        this.reportedParameters = new ReportedParameters(session);
+        this.reportedParameters = new ReportedParameters(session, standby);
         this.flow = new QueryFlow(this, connection, output, run, kept);
     }
 
@@ -482,6 +483,7 @@ final class Conversation {
             settingsChanged = false;
             reportedParameters.changes(output.buffer());
         }
+        reportedParameters.role(output.buffer());
         char status = failedTransaction ? 'E' : session.inBlock() ? 'T' : 'I';
         BackendWriter.readyForQuery(output.buffer(), status);
         idle = true;

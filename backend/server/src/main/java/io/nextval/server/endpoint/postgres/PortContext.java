@@ -26,4 +26,5 @@ record PortContext(
         UnreadReplies unread,
         RefusedLogins refused,
         RunningConversations running,
+        Standby standby,
         AtomicBoolean stopping) {}

@@ -185,7 +185,8 @@ final class PostgresConnection extends SimpleChannelInboundHandler<FrontendMessa
                         opened,
                         new Output(on.channel(), shared.unread()),
                         client,
-                        new SessionMemory(shared.messages(), shared.sessions(), shared.results()));
+                        new SessionMemory(shared.messages(), shared.sessions(), shared.results()),
+                        shared.standby());
         byte[] secret =
                 shared.running()
                         .secret(

@@ -20,6 +20,7 @@ import io.nextval.server.sockets.WrongProtocolHint;
 
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 
 /**
  * A node's port for PostgreSQL clients. Each client has its own socket, so this port does more I/O
@@ -44,11 +45,13 @@ public final class PostgresPort extends ListeningPort {
     private static final long FAREWELL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final AtomicBoolean stopping;
+    private final Standby standby;
     private volatile long shutdownNanos;
 
     /**
      * Binds the port and starts to serve.
      *
+     * @param anyLeader whether this node has lately heard from the leader of any group
      * @throws StartupException with exit code 4 if the address cannot be bound
      */
     public PostgresPort(
@@ -56,7 +59,8 @@ public final class PostgresPort extends ListeningPort {
             Authenticator authenticator,
             Gateway gateway,
             ServerTls tls,
-            Meters meters) {
+            Meters meters,
+            BooleanSupplier anyLeader) {
         this(
                 listen,
                 new PortContext(
@@ -72,6 +76,7 @@ public final class PostgresPort extends ListeningPort {
                         new UnreadReplies(),
                         new RefusedLogins(),
                         new RunningConversations(),
+                        new Standby(anyLeader),
                         new AtomicBoolean()));
     }
 
@@ -93,6 +98,8 @@ public final class PostgresPort extends ListeningPort {
                             .addLast(new PostgresConnection(shared, decoder, place));
                 });
         this.stopping = shared.stopping();
+        this.standby = shared.standby();
+        standby.start();
     }
 
     /** Sends new clients to their next host. Existing sessions continue. */
@@ -119,6 +126,7 @@ public final class PostgresPort extends ListeningPort {
         beginShutdown();
         fireEvent(Shutdown.END_ALL_SESSIONS);
         awaitDisconnection(System.nanoTime() + FAREWELL_NANOS);
+        standby.close();
         super.close();
     }
 }

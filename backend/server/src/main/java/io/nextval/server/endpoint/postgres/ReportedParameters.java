@@ -30,9 +30,12 @@ final class ReportedParameters {
 
     private final Session session;
     private final Map<String, String> reported = new HashMap<>();
+    private final Standby standby;
+    private boolean reportedStandby;
 
-    ReportedParameters(Session session) {
+    ReportedParameters(Session session, Standby standby) {
         this.session = session;
+        this.standby = standby;
     }
 
     void all(ByteBuf out) {
@@ -41,8 +44,20 @@ final class ReportedParameters {
                 "server_version",
                 POSTGRES_VERSION + " (Nextval " + ServerVersion.current() + ")");
         BackendWriter.parameterStatus(out, "integer_datetimes", "on");
-        BackendWriter.parameterStatus(out, "in_hot_standby", "off");
+        reportRole(out, standby.isOn());
         changes(out);
+    }
+
+    /** Reports that the node has become a standby, or has ceased to be one. */
+    void role(ByteBuf out) {
+        if (standby.isOn() != reportedStandby) {
+            reportRole(out, !reportedStandby);
+        }
+    }
+
+    private void reportRole(ByteBuf out, boolean isStandby) {
+        reportedStandby = isStandby;
+        BackendWriter.parameterStatus(out, "in_hot_standby", isStandby ? "on" : "off");
     }
 
     /** Reports client_encoding again after a SET, so that the client learns it is still UTF8. */

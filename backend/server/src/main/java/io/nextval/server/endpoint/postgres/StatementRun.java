@@ -47,11 +47,17 @@ final class StatementRun {
     private final Output output;
     private final ClientInfo client;
     private final SessionMemory memory;
+    private final Standby standby;
     private volatile @Nullable NextvalPreparedStatement running;
     private volatile boolean cancelled;
 
     StatementRun(
-            NextvalConnection connection, Output output, ClientInfo client, SessionMemory memory) {
+            NextvalConnection connection,
+            Output output,
+            ClientInfo client,
+            SessionMemory memory,
+            Standby standby) {
+        this.standby = standby;
         this.memory = memory;
         this.connection = connection;
         this.output = output;
@@ -302,6 +308,8 @@ final class StatementRun {
             types[i] = ValueType.of(columns.get(i).typeName());
         }
         ZoneId zone = connection.session().zone();
+        List<@Nullable Object> role =
+                standby.answer(Objects.requireNonNull(portal.statement.text()).sql());
         long count = 0;
         while (rowsMax == 0 || count < rowsMax) {
             List<@Nullable Object> cells = portal.next(rows);
@@ -314,7 +322,7 @@ final class StatementRun {
             int start = BackendWriter.beginRow(out, types.length);
             for (int i = 0; i < types.length; i++) {
                 boolean binary = BackendWriter.format(portal.formats, i) == 1;
-                types[i].write(out, cells.get(i), binary, zone);
+                types[i].write(out, (role == null ? cells : role).get(i), binary, zone);
             }
             BackendWriter.endRow(out, start);
             count++;

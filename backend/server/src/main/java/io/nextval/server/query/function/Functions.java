@@ -67,7 +67,7 @@ public final class Functions implements SqlOperatorTable {
     /** Connection pools call it. It does nothing, because sessions hold no locks. */
     static final String NO_LOCKS = "pg_advisory_unlock_all";
 
-    /** Always false, because every node serves requests. */
+    /** Always false; the PostgreSQL port gives a standby's answer itself. */
     static final String STANDBY = "pg_is_in_recovery";
 
     private static final String SYSTEM_SCHEMA = "pg_catalog";

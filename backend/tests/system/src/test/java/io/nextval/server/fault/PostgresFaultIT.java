@@ -83,7 +83,7 @@ class PostgresFaultIT {
         assertThat(Files.readAllLines(output)).isEqualTo(all);
     }
 
-    private static String port(NodeProcess node) {
+    static String port(NodeProcess node) {
         return await().atMost(Duration.ofSeconds(60))
                 .until(
                         () -> {
