@@ -152,6 +152,7 @@ final class ClientsIT {
         environment.put("PGSSLMODE", "disable");
         environment.put("PSQL", System.getProperty("nextval.psql", "psql 18"));
         environment.put("FREE_PORT", FreePorts.next(1).get(0).toString());
+        environment.put("MANUAL_PAGE", DOC.toAbsolutePath().toString());
         environment.put("NODE_NO_WARNINGS", "1");
         environment.put("GO111MODULE", "off");
         environment.put("GOPATH", "/usr/share/gocode");

@@ -4,6 +4,7 @@ import os
 import uuid
 
 from django.conf import settings
+from django.core.signals import request_finished, request_started
 from django.db import ProgrammingError, connection, transaction
 
 settings.configure(
@@ -37,6 +38,12 @@ def atomic():
         numbers()
         with transaction.atomic():
             number(DRAW)
+
+
+def in_request():
+    request_started.send(sender=None)
+    numbers()
+    request_finished.send(sender=None)
 
 
 def name():
@@ -73,6 +80,7 @@ def pool():
 
 check("numbers", numbers)
 check("transaction", atomic)
+check("no cache in a request", in_request)
 check("bound name", name)
 check("error, then reuse", lambda: refused("SELECT nextval('nowhere')", "42P01"))
 check("syntax error", lambda: refused("SELEC 1", "42601"))

@@ -50,4 +50,23 @@ check('pool') do
   end.flat_map(&:value)
   raise numbers.size.to_s unless numbers.uniq.size == 160
 end
+# Rails wraps each request and each job in this executor, which turns the query cache on.
+check('query cache') do
+  ActiveRecord::Base.try(:legacy_connection_handling=, false)
+  class Numbers < ActiveRecord::Base
+    self.abstract_class = true
+    establish_connection(adapter: 'postgresql')
+  end
+  documented = File.read(ENV.fetch('MANUAL_PAGE'))[/```ruby\n(.*?)```/m, 1]
+  executor = Class.new(ActiveSupport::Executor)
+  ActiveRecord::QueryCache.install_executor_hooks(executor)
+  executor.wrap do
+    cached = Array.new(3) { draw(Numbers.connection) }
+    raise "the page warns of a cache, but #{cached}" unless cached.uniq.size == 1
+
+    numbers = Array.new(3) { eval(documented) }
+    raise numbers.to_s unless numbers == (1..3).map { |step| cached[0] + step }
+  end
+end
+
 check('reset') { own.reset!; draw(own) }

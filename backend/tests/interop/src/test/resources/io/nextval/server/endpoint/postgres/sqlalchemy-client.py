@@ -3,6 +3,7 @@ import concurrent.futures
 
 from sqlalchemy import Sequence, create_engine, inspect, text
 from sqlalchemy.exc import ProgrammingError
+from sqlalchemy.orm import Session
 
 engine = create_engine("postgresql+psycopg2://", pool_size=8)
 
@@ -35,6 +36,11 @@ def transaction():
             draw(own)
 
 
+def session():
+    with Session(engine) as own:
+        rising([own.scalar(text("SELECT nextval('orders')")) for _ in range(10)])
+
+
 def name():
     with engine.begin() as own:
         first = own.execute(text("SELECT nextval(:s)"), {"s": "orders"}).scalar()
@@ -64,6 +70,7 @@ def pool():
 
 check("numbers", numbers)
 check("transaction", transaction)
+check("no cache in a session", session)
 check("bound name", name)
 check("error, then reuse", error)
 check("pool", pool)
