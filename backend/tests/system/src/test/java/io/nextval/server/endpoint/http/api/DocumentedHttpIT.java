@@ -80,6 +80,7 @@ final class DocumentedHttpIT {
                         Map.of(
                                 "COMMIT", COMMIT,
                                 "GITHUB_SHA", COMMIT,
+                                "GITHUB_RUN_ID", COMMIT,
                                 "CI_COMMIT_SHA", COMMIT,
                                 "GITHUB_ENV", directory.resolve("env").toString()));
         builder.environment().putAll(variables);
@@ -123,7 +124,9 @@ final class DocumentedHttpIT {
             assertThat(run("bash", "-ec", block("Idempotency keys", "sh"))).isEqualTo("1\n");
 
             variables.put("NEXTVAL", node);
-            assertBuildNumber(1);
+            assertBuildNumbers(1, 2);
+            assertBuildNumbers(1, 2);
+            assertBuildNumbers(2, 4);
 
             run("curl", "-fsS", "-X", "PUT", node + "/v1/sequences/orders");
             assertThat(run("python3", "-c", block("Python", "python"))).isEqualTo("1\n");
@@ -143,17 +146,24 @@ final class DocumentedHttpIT {
         }
     }
 
-    /** Runs both CI examples. Their secrets and variables are those of {@link #variables}. */
-    private void assertBuildNumber(long number) throws Exception {
+    /**
+     * Runs both CI examples for one commit, and expects this number and the next. Their secrets and
+     * variables are those of {@link #variables}.
+     *
+     * @param attempt 1 for the first run, 2 for a rerun
+     */
+    private void assertBuildNumbers(int attempt, long number) throws Exception {
+        variables.put("GITHUB_RUN_ATTEMPT", Integer.toString(attempt));
+        variables.put("CI_JOB_ID", Integer.toString(4710 + attempt));
         Files.writeString(directory.resolve("build-number.sh"), block("Build numbers in CI", "sh"));
         Files.deleteIfExists(directory.resolve("env"));
         List<Map<String, Object>> steps = new Yaml().load(block("GitHub Actions", "yaml"));
         run("bash", "-ec", (String) requireNonNull(steps.get(0).get("run")));
-        assertThat(directory.resolve("env")).as("the same commit").hasContent("BUILD=" + number);
+        assertThat(directory.resolve("env")).hasContent("BUILD=" + number);
 
         Map<String, Map<String, List<String>>> jobs = new Yaml().load(block("GitLab", "yaml"));
         String script = requireNonNull(requireNonNull(jobs.get("build")).get("script")).get(0);
-        assertThat(run("bash", "-ec", script + "\necho $BUILD")).isEqualTo(number + "\n");
+        assertThat(run("bash", "-ec", script + "\necho $BUILD")).isEqualTo((number + 1) + "\n");
     }
 
     @Test
@@ -225,11 +235,11 @@ final class DocumentedHttpIT {
                             .collect(Collectors.joining(" ")));
             variables.put("CLUSTER_LOGIN", "ci:" + password);
             variables.put("CLUSTER_CA", Files.readString(authority.cert()));
-            assertBuildNumber(1);
+            assertBuildNumbers(1, 1);
 
             nodes.get(0).close();
-            assertBuildNumber(1);
-            assertThat(run("sh", "build-number.sh", "another commit")).isEqualTo("2\n");
+            assertBuildNumbers(1, 1);
+            assertThat(run("sh", "build-number.sh", "another job")).isEqualTo("3\n");
 
             variables.put("CLUSTER_LOGIN", "ci:wrong");
             assertThat(run("sh", "-c", "sh build-number.sh x 2>&1; echo exit $?"))
