@@ -921,6 +921,7 @@
         <module>examples/column-default</module>
         <module>examples/fencing</module>
         <module>examples/ledger</module>
+        <module>examples/event-log</module>
         <module>examples/registers</module>
         <module>examples/builds</module>
         <module>examples/tickets</module>

@@ -44,6 +44,7 @@
         <include>*/README.md</include>
         <include>*/*.sql</include>
         <include>django-invoices/**</include>
+        <include>event-log/*.py</include>
         <include>*/src/main/**</include>
       </includes>
       <excludes>
