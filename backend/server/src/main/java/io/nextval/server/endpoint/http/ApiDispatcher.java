@@ -50,6 +50,12 @@ final class ApiDispatcher {
         HttpHandler handler = api;
         if (handler == null) {
             return HttpReply.text(503, "this node is starting; try again soon").now();
+        } else if (!body.isEmpty() && !isForm(request)) {
+            return HttpReply.text(
+                            415,
+                            "the request body must be application/x-www-form-urlencoded, as"
+                                    + " curl -d sends it; or pass the parameters in the query string")
+                    .now();
         }
         return authorizer.authorizeApi(
                 channel, request, client -> call(handler, client, channel, request, body));
@@ -68,16 +74,7 @@ final class ApiDispatcher {
             String[] pathAndQuery = request.uri().substring(PREFIX.length()).split("\\?", 2);
             path = path(pathAndQuery[0]);
             UrlEncoding.addForm(pathAndQuery.length > 1 ? pathAndQuery[1] : "", parameters);
-            if (!body.isEmpty()) {
-                if (!isForm(request)) {
-                    return HttpReply.text(
-                                    415,
-                                    "the request body must be application/x-www-form-urlencoded, as"
-                                            + " curl -d sends it; or pass the parameters in the query string")
-                            .now();
-                }
-                UrlEncoding.addForm(body, parameters);
-            }
+            UrlEncoding.addForm(body, parameters);
         } catch (IllegalArgumentException e) {
             return HttpReply.text(
                             400,
