@@ -65,6 +65,9 @@ public record SourceDatabase(
         if (url.startsWith("jdbc:sqlite:")) {
             // Read-only. Its driver cannot change that later, and would create a missing file.
             properties.setProperty("open_mode", "1");
+        } else if (url.startsWith("jdbc:postgresql:")) {
+            // A pooler may send the next transaction to a server that lacks a named statement.
+            properties.setProperty("prepareThreshold", "0");
         }
         List<Driver> drivers = drivers();
         try {
