@@ -43,13 +43,13 @@ import java.util.concurrent.Callable;
         description = {
             "Prepare the existing tables of a sequence for gap-free numbers.",
             "It prints a migration with a key column, a guard trigger and indexes, the statements that"
-                    + " continue the table's numbers, and the table file. It rehearses the migration, and changes nothing without"
-                    + " --apply. See docs/reference/attach.md."
+                    + " continue the table's numbers, and the table file. Without --apply, it only reads."
+                    + " A finding stops --apply before its first change. See docs/reference/attach.md."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:Nothing is in doubt.",
-            "1:A finding needs attention, the rehearsal or a step has failed, or a switch is not complete.",
+            "0:There is no finding. The summary says what was checked.",
+            "1:A finding needs attention, a step has failed, or a switch is not complete.",
             "2:An option, the table or the sequence is wrong. Nothing was changed.",
             "4:Cannot connect to the cluster or the database."
         })
@@ -105,8 +105,37 @@ final class AttachCommand implements Callable<Integer> {
     @Option(
             names = "--accept-old-numbers",
             description =
-                    "Do not exit with 1 for old gaps, duplicates, and texts that do not fit the format.")
+                    "Accept old gaps, duplicates and texts that do not fit the format, and the states of the rows that get numbers.")
     private boolean acceptsOldNumbers;
+
+    @Option(
+            names = "--accept-triggers",
+            description =
+                    "Accept the triggers and rules that the findings name, after you have checked them.")
+    private boolean acceptsTriggers;
+
+    @Option(
+            names = "--accept-constraint",
+            paramLabel = "NAME",
+            description = "Accept the finding about this constraint or index. Repeat it for each.")
+    private List<String> acceptedConstraints = new ArrayList<>();
+
+    @Option(
+            names = "--accept-counters-ahead",
+            description = "Accept the counters that are ahead of all the given tables.")
+    private boolean acceptsCountersAhead;
+
+    @Option(
+            names = "--accept-outside-numbers",
+            description =
+                    "State that the rows outside where have numbers of their own, which this sequence may also give.")
+    private boolean acceptsOutsideNumbers;
+
+    @Option(
+            names = "--accept-downtime",
+            description =
+                    "Change a table of a Galera cluster, although that aborts its open transactions.")
+    private boolean acceptsDowntime;
 
     @Option(
             names = "--migration-file",
@@ -149,7 +178,13 @@ final class AttachCommand implements Callable<Integer> {
                         switches,
                         notifies,
                         isStrict,
-                        acceptsOldNumbers,
+                        new Request.Accepted(
+                                acceptsOldNumbers,
+                                acceptsTriggers,
+                                acceptedConstraints,
+                                acceptsCountersAhead,
+                                acceptsOutsideNumbers,
+                                acceptsDowntime),
                         takesOverAgain,
                         Duration.ofSeconds(timeout));
         try (Connection cluster = connect(target)) {

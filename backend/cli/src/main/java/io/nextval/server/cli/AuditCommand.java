@@ -146,6 +146,12 @@ final class AuditCommand implements Callable<Integer> {
     private int waitingSeconds = 120;
 
     @Option(
+            names = "--accept-outside-numbers",
+            description =
+                    "State that the rows outside a table's where have numbers of their own, which this sequence may also give.")
+    private boolean acceptsOutsideNumbers;
+
+    @Option(
             names = "--ignore-keys",
             description =
                     "Compare no keys and no ids, for rows that have got new ones on purpose. The verdict says so.")
@@ -199,7 +205,8 @@ final class AuditCommand implements Callable<Integer> {
                 AuditReport report =
                         audit.run(
                                 zone == null ? given : given.inZone(zone),
-                                new KeyOptions(ignoreKeys, keyPrefixes));
+                                new KeyOptions(ignoreKeys, keyPrefixes),
+                                acceptsOutsideNumbers);
                 write(report, audit.now());
                 if (!report.passed()) {
                     streams.warn("nextval: " + report.findings());

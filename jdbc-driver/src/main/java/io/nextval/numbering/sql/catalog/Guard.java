@@ -1,6 +1,7 @@
 package io.nextval.numbering.sql.catalog;
 
 import io.nextval.numbering.SequenceName;
+import io.nextval.numbering.sql.columns.TableDescription;
 
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,13 @@ public record Guard(String sequence, String key, String number) {
     private static final String PART = "((?:[\\w.*+-]|%\\p{XDigit}{2})++)";
     private static final Pattern MARK =
             Pattern.compile(PREFIX + " sequence " + PART + ", key " + PART + ", number " + PART);
+
+    private static final Pattern SCOPE = Pattern.compile(MARK + "[^']*?, where " + PART);
+
+    /** The guards of 0.6.0 and 0.7.0 have their condition only in a rule. */
+    private static final Pattern EARLIER_SCOPE =
+            Pattern.compile(
+                    "NOT \\(\\(SELECT CASE WHEN (.*?) THEN 1 ELSE 0 END FROM \\(SELECT NEW\\.");
 
     /** What a trigger with a mark does. */
     public enum Role {
@@ -69,6 +77,21 @@ public record Guard(String sequence, String key, String number) {
     public String mark(Role role) {
         return "%s sequence %s, key %s, number %s"
                 .formatted(role.words + PREFIX, encoded(sequence), encoded(key), encoded(number));
+    }
+
+    /** The text that follows a guard's mark, and names the condition for its rows. */
+    public static String scopeMark(String where) {
+        return where.equals(TableDescription.ALL) ? "" : ", where " + encoded(where);
+    }
+
+    /** Returns the condition for the rows of a guard; null if this source has none. */
+    static @Nullable String scopeIn(String source) {
+        Matcher scope = SCOPE.matcher(source);
+        if (scope.find()) {
+            return decoded(scope.group(scope.groupCount()));
+        }
+        Matcher earlier = EARLIER_SCOPE.matcher(source);
+        return earlier.find() ? earlier.group(1) : null;
     }
 
     /** Whether it protects this column, however the name is quoted. */

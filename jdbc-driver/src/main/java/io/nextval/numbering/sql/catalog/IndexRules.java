@@ -85,7 +85,7 @@ public record IndexRules(TableCatalog catalog, TableDescription table) {
     }
 
     /** Whether it selects its rows by the columns of the sequence's condition, but other values. */
-    private boolean isOfOtherScope(Index index) {
+    public boolean isOfOtherScope(Index index) {
         StringBuilder condition = new StringBuilder(index.predicate());
         index.parts().stream()
                 .map(catalog::expanded)

@@ -50,13 +50,16 @@ public final class Triggers {
      * @param takeover that of the guard's sequence; null if none is recorded
      * @param checksNumbers whether a trigger stands in for the unique index of the numbers
      * @param siblings the guards of other tables, by the table as SQL
+     * @param otherScopes the conditions of the other sequences that have a guard on the number's
+     *     column, by the sequence
      */
     public record Found(
             @Nullable Guard guard,
             boolean hasOthers,
             @Nullable TakeoverRecord takeover,
             boolean checksNumbers,
-            Map<String, Guard> siblings) {}
+            Map<String, Guard> siblings,
+            Map<String, String> otherScopes) {}
 
     private record Trigger(String table, boolean isOwn, String source) {
         /** Returns null unless the trigger has this role. */
@@ -76,6 +79,7 @@ public final class Triggers {
         Trigger guarding = own(all, Guard.Role.GUARD);
         Guard own = guarding == null ? null : guarding.as(Guard.Role.GUARD);
         Map<String, Guard> siblings = new TreeMap<>();
+        Map<String, String> otherScopes = new TreeMap<>();
         for (Trigger each : all) {
             Guard guard = each.as(Guard.Role.GUARD);
             // After a rename of the sequence, both guards still have its earlier name.
@@ -84,6 +88,14 @@ public final class Triggers {
                     && (namesSequence(guard)
                             || (own != null && own.sequence().equals(guard.sequence())))) {
                 siblings.put(each.table, guard);
+            } else if (each.isOwn
+                    && guard != null
+                    && guard.protects(table.number().sql())
+                    && !namesSequence(guard)) {
+                String scope = Guard.scopeIn(each.source);
+                if (scope != null || !otherScopes.containsKey(guard.sequence())) {
+                    otherScopes.put(guard.sequence(), scope == null ? TableDescription.ALL : scope);
+                }
             }
         }
         Trigger takeover = own(all, Guard.Role.TAKEOVER);
@@ -91,8 +103,11 @@ public final class Triggers {
                 own,
                 all.stream().anyMatch(each -> each.isOwn && Guard.in(each.source) == null),
                 takeover == null ? null : TakeoverRecord.in(takeover.source),
-                own(all, Guard.Role.UNIQUE) != null,
-                siblings);
+                own(all, Guard.Role.UNIQUE) != null
+                        || (own(all, Guard.Role.STRICT) != null
+                                && database.product().matches("MySQL|MariaDB")),
+                siblings,
+                otherScopes);
     }
 
     /** If a condition shares the table out, another sequence's trigger is for other rows. */

@@ -16,15 +16,14 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
- * One run of {@code nextval attach}. It judges and rehearses all tables before it changes one, or
- * the cluster. One thread.
+ * One run of {@code nextval attach}. It judges all tables before it changes one, or the cluster.
+ * One thread.
  */
 public final class Attachment {
-    /** Beyond the numbers that the application's own counter can reach before the rehearsal. */
-    private static final int SAMPLE_DISTANCE = 100;
-
     private final Request request;
     private final List<Subject> subjects;
     private final SequencePlan sequence;
@@ -103,30 +102,49 @@ public final class Attachment {
     }
 
     private int run() throws IOException, SQLException, InterruptedException {
-        boolean isTried = true;
         boolean applies;
         try (CounterComparison comparison =
                 CounterComparison.withHistory(counters, sequence.exists(), subjects)) {
             plan(comparison);
-            long unused = comparison.numbers().greatest() + SAMPLE_DISTANCE * counters.step();
+            boolean beginsSwitch = tables.get(0).beginsSwitch();
             for (TablePlan table : tables) {
-                isTried &= table.inspect(List.of(unused, unused + counters.step()));
+                table.inspect(comparison.numbers().greatest() + counters.step());
             }
+            if (!beginsSwitch) {
+                advance(comparison, sequence.statements(), report::line, false);
+                for (TablePlan table : tables) {
+                    table.checkTable();
+                }
+            }
+            // The only decision: nothing above has changed a table or the cluster.
+            boolean isSwitch = beginsSwitch || request.switches();
             applies =
                     request.applies()
-                            && tables.stream().allMatch(table -> table.findings().harms.isEmpty());
-            if (!tables.get(0).beginsSwitch()) {
-                attach(comparison, applies);
-            } else if (applies) {
+                            && Stream.concat(
+                                            Stream.of(findings),
+                                            tables.stream().map(TablePlan::findings))
+                                    .allMatch(
+                                            each ->
+                                                    each.harms.isEmpty()
+                                                            && (isSwitch || each.doubts.isEmpty()));
+            for (TablePlan table : tables) {
+                table.reportIssuedElsewhere(table.counts());
+            }
+            if (applies && beginsSwitch) {
                 tables.get(0).migrate();
+            } else if (applies) {
+                attach(comparison);
             }
         }
         for (TablePlan table : tables) {
             table.finish(applies);
+        }
+        for (TablePlan table : tables) {
+            table.summarize();
             findings.addAll(
                     tables.size() == 1 ? "" : table.subject().described() + ": ", table.findings());
         }
-        return conclude(applies, isTried);
+        return conclude(applies);
     }
 
     private void plan(CounterComparison comparison) throws SQLException {
@@ -155,17 +173,9 @@ public final class Attachment {
         new OldFaults(request, comparison, findings).check(tables);
     }
 
-    private void attach(CounterComparison comparison, boolean applies)
-            throws SQLException, InterruptedException {
+    private void attach(CounterComparison comparison) throws SQLException, InterruptedException {
         // The counters come first, because a numbering may start as soon as the key column exists.
-        advance(comparison, sequence.statements(), applies);
-        findings.doubts.addAll(comparison.ahead());
-        if (!applies) {
-            for (TablePlan table : tables) {
-                table.showChecks();
-            }
-            return;
-        }
+        advance(comparison, sequence.statements(), line -> {}, true);
         for (TablePlan table : tables) {
             table.migrate();
         }
@@ -181,7 +191,7 @@ public final class Attachment {
                 CounterComparison.withHistory(counters, true, inspectAgain())) {
             if (tables.stream().allMatch(TablePlan::isStrict)) {
                 if (now.countersBehind() > 0) {
-                    advance(now, List.of(), true);
+                    advance(now, List.of(), report::line, true);
                 }
                 for (int i = 0; i < tables.size(); i++) {
                     tables.get(i).reportIssuedElsewhere(now.numbers().counts(i));
@@ -214,11 +224,15 @@ public final class Attachment {
     }
 
     /** Prints the statements for the cluster, and perhaps runs them. */
-    private void advance(CounterComparison comparison, List<String> creation, boolean applies)
+    private void advance(
+            CounterComparison comparison,
+            List<String> creation,
+            Consumer<String> out,
+            boolean applies)
             throws SQLException {
-        report.title("Statements for the cluster");
+        out.accept("== Statements for the cluster");
         for (String statement : creation) {
-            report.line(statement + ';');
+            out.accept(statement + ';');
             if (applies) {
                 counters.cluster().execute(statement);
             }
@@ -237,20 +251,20 @@ public final class Attachment {
                     && !request.takesOverAgain()
                     && (advance.exists() || comparison.isDrawn(advance))) {
                 // The row may have got another series or date since it was numbered.
-                report.line(
+                out.accept(
                         "-- Check this row first: id %s. %s;"
                                 .formatted(advance.id(), counters.statement(advance)));
                 withheld++;
             } else {
                 moved = advance.counter();
-                report.line(counters.statement(advance) + ';');
+                out.accept(counters.statement(advance) + ';');
                 if (applies) {
                     counters.run(advance);
                 }
             }
         }
         if (mistaken != null) {
-            report.line("-- A table that has been taken over moves no counter.");
+            out.accept("-- A table that has been taken over moves no counter.");
             findings.doubts.addAll(
                     comparison.behind(
                             "The table has been taken over, so its rows move no counter. Stop the code that has written these numbers. If the rows must keep them, add --take-over-again. Otherwise give each a new number. "
@@ -262,37 +276,26 @@ public final class Attachment {
                                     + withheld
                                     + " of them were not moved. Correct a row that has got another series or date, and otherwise run its statement above"));
         } else if (creation.isEmpty() && comparison.countersBehind() == 0) {
-            report.line("-- The sequence exists, and no counter is behind the table.");
+            out.accept("-- The sequence exists, and no counter is behind the table.");
         }
-        report.line("");
+        out.accept("");
     }
 
-    private int conclude(boolean hasApplied, boolean isTried) {
+    private int conclude(boolean hasApplied) {
         List<String> warnings = new ArrayList<>(findings.harms);
         warnings.addAll(findings.doubts);
         report.section("Notes", findings.notes.stream().map(note -> "- " + note).toList());
         report.section("Findings", warnings.stream().map(each -> "WARNING: " + each).toList());
-        String untried = isTried ? "" : " The rehearsal says what could not be tried.";
-        if (!findings.harms.isEmpty()) {
+        if (!hasApplied) {
             report.line(
-                    "Nothing was changed. Remove the cause of the first findings, because attaching would fail or do harm.");
-        } else if (!hasApplied) {
-            report.line(
-                    "Nothing was changed. Add --apply, or run the statements yourself. "
-                            + (!warnings.isEmpty()
-                                    ? "The findings need your attention."
-                                    : isTried ? "Nothing is in doubt." : "There is no finding.")
-                            + untried);
+                    warnings.isEmpty()
+                            ? "Nothing was changed. There is no finding. Add --apply, or run the statements yourself."
+                            : "Nothing was changed. Resolve or accept each finding, and run the command again.");
         } else if (!warnings.isEmpty()) {
             report.line("The changes above were made. The findings need your attention.");
         } else {
             tables.forEach(
-                    table ->
-                            report.line(
-                                    "The "
-                                            + table.subject().described()
-                                            + " is attached."
-                                            + untried));
+                    table -> report.line("The " + table.subject().described() + " is attached."));
         }
         return warnings.isEmpty() ? StartupException.EXIT_OK : StartupException.EXIT_FAILURE;
     }

@@ -10,12 +10,14 @@ import io.nextval.server.cli.attach.TableNumbers.Item;
 import io.nextval.server.cli.documents.Takeover;
 import io.nextval.server.cli.spill.Codec;
 import io.nextval.server.cli.spill.SpillFile;
+import io.nextval.server.cli.tables.InvoiceTable;
 import io.nextval.server.state.accounts.Accounts;
 import io.nextval.sql.model.Days;
 import io.nextval.sql.model.SequenceDefinition;
 
 import org.jspecify.annotations.Nullable;
 
+import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -24,6 +26,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.stream.StreamSupport;
 
 /**
@@ -47,6 +50,17 @@ public final class CounterComparison implements AutoCloseable {
     private final Tally duplicates = new Tally();
     private final Tally firstGaps = new Tally();
     private final Tally ofOtherTables = new Tally();
+    private final Tally leftAhead = new Tally();
+    private final Tally withoutRows = new Tally();
+    private final Tally outside = new Tally();
+    private Consumer<Repeat> repeats = repeat -> {};
+
+    /**
+     * A number that the cluster has drawn for one row, and that a row outside {@code where} has
+     * too.
+     */
+    public record Repeat(
+            String series, int period, long number, String text, String id, String outsideId) {}
 
     private CounterComparison(Counters counters, boolean readsHistory) {
         this.counters = counters;
@@ -89,6 +103,28 @@ public final class CounterComparison implements AutoCloseable {
         }
     }
 
+    /** Reports each {@link Repeat} in the tables of a sequence. */
+    public static void findRepeats(
+            Connection cluster,
+            SequenceDefinition definition,
+            List<InvoiceTable> tables,
+            Consumer<Repeat> sink)
+            throws IOException, SQLException {
+        Counters counters =
+                new Counters(new Session(cluster), tables.get(0).sequenceName(), definition);
+        try (CounterComparison comparison = new CounterComparison(counters, false)) {
+            comparison.repeats = sink;
+            for (InvoiceTable table : tables) {
+                try (Session session = new Session(table.database().connect())) {
+                    SqlTable rows = Subject.rows(session, table);
+                    comparison.numbers.read(rows, new RowCounts(" of " + table));
+                    comparison.numbers.readOutside(rows);
+                }
+            }
+            comparison.compare(List.of(), true);
+        }
+    }
+
     /**
      * Also finds the gaps, and whether the numbering has inferred the keys of the table's rows.
      *
@@ -99,9 +135,11 @@ public final class CounterComparison implements AutoCloseable {
         CounterComparison comparison = new CounterComparison(counters, true);
         try {
             for (Subject subject : subjects) {
+                SqlTable rows = subject.keyedRows();
                 comparison.numbers.read(
-                        subject.keyedRows(),
+                        rows,
                         new RowCounts(subjects.size() == 1 ? "" : " of " + subject.described()));
+                comparison.numbers.readOutside(rows);
             }
             comparison.compare(List.of(), exists);
         } catch (SQLException | RuntimeException e) {
@@ -126,7 +164,9 @@ public final class CounterComparison implements AutoCloseable {
                 }
                 walk = new Walk(item);
             }
-            if (item.isRow()) {
+            if (item.isOutside()) {
+                walk.addOutside(item);
+            } else if (item.isRow()) {
                 walk.add(item);
             }
         }
@@ -140,6 +180,7 @@ public final class CounterComparison implements AutoCloseable {
         private final Position position;
         private final Counters.Accounts accounts;
         private @Nullable Item last;
+        private @Nullable Item lastOutside;
 
         /** The last row of each table that is beyond the counter. */
         private final Map<Integer, Item> beyond = new HashMap<>();
@@ -192,12 +233,35 @@ public final class CounterComparison implements AutoCloseable {
             count(row);
         }
 
+        /** Such a row sorts after the others with its number. */
+        void addOutside(Item row) throws SQLException {
+            lastOutside = row;
+            if (last != null && last.rank() == row.rank() && drawn(row) != null) {
+                repeats.accept(
+                        new Repeat(
+                                row.series(),
+                                row.period(),
+                                counters.rank(row.rank()),
+                                row.text(),
+                                id(last),
+                                id(row)));
+            }
+        }
+
+        /** Returns the account of a row's number; null unless the cluster has drawn that. */
+        private Counters.@Nullable Entry drawn(Item row) throws SQLException {
+            Counters.Entry account =
+                    hasMoved() && row.rank() > counters.origin() ? accounts.from(row.rank()) : null;
+            return account == null || account.first() > row.rank() || account.isOld()
+                    ? null
+                    : account;
+        }
+
         /** Decides whether the cluster has drawn a row's number for that row. */
         private void count(Item row) throws SQLException {
             RowCounts counts = numbers.counts(row.table());
-            Counters.Entry account =
-                    hasMoved() && row.rank() > counters.origin() ? accounts.from(row.rank()) : null;
-            if (account == null || account.first() > row.rank() || account.isOld()) {
+            Counters.Entry account = drawn(row);
+            if (account == null) {
                 if (row.rank() > position.forgotten()) {
                     counts.addOld(!row.key().isEmpty());
                 }
@@ -227,6 +291,12 @@ public final class CounterComparison implements AutoCloseable {
 
         void end() throws SQLException {
             Item row = last;
+            Item other = lastOutside;
+            if (other != null
+                    && other.rank() > position.last()
+                    && (row == null || other.rank() > row.rank())) {
+                outside.add(() -> name() + "id " + id(other) + " has " + other.text());
+            }
             if (row != null && row.rank() - position.last() >= counters.step()) {
                 behind.add(
                         () ->
@@ -253,20 +323,18 @@ public final class CounterComparison implements AutoCloseable {
                     greatest < position.last()
                             ? unexplained(greatest + counters.step(), position.last())
                             : null;
+            String ofRows = row == null ? "no row has a number" : "the last row has " + row.text();
+            String example = "%sthe next number is %s, but %s".formatted(name(), next(), ofRows);
             if (missing != null) {
-                ahead.add(
-                        () ->
-                                "%sthe next number is %s, but %s"
-                                        .formatted(
-                                                name(),
-                                                next(),
-                                                row == null
-                                                        ? "no row has a number"
-                                                        : "the last row has "
-                                                                + row.text()
-                                                                + ", and none has "
-                                                                + missing));
+                ahead.add(() -> example + (row == null ? "" : ", and none has " + missing));
+            } else if (greatest < position.last() && endsWithTakeover()) {
+                (row == null ? withoutRows : leftAhead).add(() -> example);
             }
+        }
+
+        private boolean endsWithTakeover() throws SQLException {
+            Counters.Entry entry = accounts.from(position.last());
+            return entry != null && entry.isSkipped() && entry.reason().equals(Takeover.REASON);
         }
 
         private long next() {
@@ -289,7 +357,7 @@ public final class CounterComparison implements AutoCloseable {
                 boolean isTakeover = entry.reason().equals(Takeover.REASON);
                 if (entry.isSkipped() && (isTakeover ? entry.last() > to : entry.first() < from)) {
                     return range(rank, Math.min(to, entry.last()));
-                } else if (entry.isSkipped() && isTakeover) {
+                } else if (entry.isSkipped() && isTakeover && entry.last() < position.last()) {
                     String taken = name() + range(rank, entry.last());
                     ofOtherTables.add(() -> taken);
                 }
@@ -375,6 +443,29 @@ public final class CounterComparison implements AutoCloseable {
                         + counters.sequence().readable()
                         + " that are ahead of the table, without accounts that explain it",
                 "Unless another table has these numbers, they are a gap. Move a counter that has no accounts back with setval, and otherwise record each number with void. If they are the margin of a restore, run nextval reconcile instead; see docs/reference/attach.md#existing-numbers");
+    }
+
+    /**
+     * The counters that an earlier takeover has moved past the last row.
+     *
+     * @param hasRows false for those that no given table has any row of
+     */
+    List<String> leftAhead(boolean hasRows) throws SQLException {
+        String name = counters.sequence().readable();
+        Tally tally = hasRows ? leftAhead : withoutRows;
+        return tally.report(
+                "counters of " + name + " that an earlier takeover has left ahead of the table",
+                "If another table has the numbers between, give its table file too"
+                        + (tally.count() == 0 || counters.hasDrawn()
+                                ? ""
+                                : ". Otherwise they would be a gap. The sequence has issued no number, so to start again, run ALTER SEQUENCE %1$s NO PROTECTED; DROP SEQUENCE %1$s, and repeat this command with all its tables and --sequence-options"
+                                        .formatted(name)));
+    }
+
+    List<String> outside() {
+        return outside.report(
+                "counters that would issue a number which a row outside where has",
+                "If these are documents of this sequence, such as soft-deleted ones, widen where, and leave them out with when");
     }
 
     /** The faults of the old numbers, which no run of the command can remove. */

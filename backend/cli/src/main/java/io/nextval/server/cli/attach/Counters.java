@@ -1,5 +1,6 @@
 package io.nextval.server.cli.attach;
 
+import io.nextval.numbering.Document;
 import io.nextval.numbering.NumberRef;
 import io.nextval.numbering.RowKey;
 import io.nextval.numbering.SequenceName;
@@ -177,19 +178,23 @@ record Counters(Session cluster, SequenceName sequence, SequenceDefinition defin
                 .isEmpty();
     }
 
-    /** A number as a table stores it today. */
-    String text(long rank, boolean isFormatted) {
-        int today = Days.of(LocalDate.now(ZoneOffset.UTC));
+    /** The text of a number for a row; null if it depends on a secret. */
+    @Nullable String text(long rank, Document row) {
         Numbering numbering = definition.numbering();
-        String code =
-                isFormatted && !numbering.lacksSecret()
-                        ? numbering.codeIfKnown(
-                                numbering.series() ? "x" : "",
-                                numbering.periodStart(today),
-                                today,
-                                rank(rank))
-                        : null;
-        return code == null ? Long.toString(rank(rank)) : code;
+        LocalDate date = row.date();
+        int day =
+                Days.of(
+                        date != null && Days.isValid(Days.of(date))
+                                ? date
+                                : LocalDate.now(ZoneOffset.UTC));
+        String series = row.seriesOrEmpty().isEmpty() ? "x" : row.seriesOrEmpty();
+        return numbering.lacksSecret()
+                ? null
+                : numbering.codeIfKnown(
+                        numbering.series() ? series : "",
+                        numbering.periodStart(day),
+                        day,
+                        rank(rank));
     }
 
     /** The inferred keys of the open numbers. */

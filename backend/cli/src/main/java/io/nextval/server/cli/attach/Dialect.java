@@ -76,6 +76,16 @@ sealed interface Dialect permits PostgresDialect, MySqlDialect, SqliteDialect {
         return "coalesce(%s, '') IN ('', '%s')".formatted(keyDigits(key, value), NIL);
     }
 
+    /** The opposite of {@link #lacksKey}. */
+    default String hasKey(Field key, String value) {
+        return "coalesce(%s, '')\n    NOT IN ('', '%s')".formatted(keyDigits(key, value), NIL);
+    }
+
+    /** The condition for two keys that are not the same UUID. */
+    default String keysDiffer(Field key, String one, String other) {
+        return keyDigits(key, one) + "\n      <> " + keyDigits(key, other);
+    }
+
     /** The condition for two values that differ under their collation. NULL equals NULL. */
     String differ(String one, String other);
 
@@ -87,9 +97,6 @@ sealed interface Dialect permits PostgresDialect, MySqlDialect, SqliteDialect {
 
     /** The statement after which a session passes the guard. */
     String correction();
-
-    /** The statements with which the numbering runs an UPDATE, within a transaction. */
-    List<String> asNumbering(String update);
 
     /**
      * Writes statements for a script, so that they wait only briefly for a lock while writers queue

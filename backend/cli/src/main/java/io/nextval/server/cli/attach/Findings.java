@@ -8,11 +8,23 @@ final class Findings {
     /** Each keeps the command from changing anything, and makes the exit code 1. */
     final Set<String> harms = new LinkedHashSet<>();
 
-    /** Each needs the user's attention, and makes the exit code 1. */
+    /** As harms, except that the steps of a switch go on, because that table is in use. */
     final Set<String> doubts = new LinkedHashSet<>();
 
     /** The limits of the set-up, and what the user has accepted. */
     final Set<String> notes = new LinkedHashSet<>();
+
+    /** Adds a finding to the harms or the doubts, or to the notes if its option was given. */
+    void add(Set<String> kind, String finding, boolean isAccepted, String option) {
+        (isAccepted ? notes : kind)
+                .add(isAccepted ? finding : finding + ". To accept this, add " + option);
+    }
+
+    /** Adds a finding about a constraint or an index, which the user accepts by its name. */
+    void addOfConstraint(Set<String> kind, String finding, String name, Request.Accepted accepted) {
+        String word = name.matches("[\\w.]+") ? name : "'" + name.replace("'", "'\\''") + "'";
+        add(kind, finding, accepted.constraints().contains(name), "--accept-constraint " + word);
+    }
 
     /** Adds the findings of one table, each after a prefix. */
     void addAll(String prefix, Findings other) {

@@ -7,8 +7,10 @@ import io.nextval.numbering.sql.database.JdbcColumns;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.function.BinaryOperator;
+import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
@@ -22,11 +24,44 @@ import java.util.stream.Collectors;
  * @param fillsKeys whether a row without a key gets one when it enters {@code where}
  */
 record GuardRules(Subject subject, boolean fillsKeys) {
-    /** A change that fails. */
-    record Refusal(String condition, String message) {}
+    static final String FOREIGN_NUMBER = "only the numbering gives numbers";
+
+    private static final int LINE_CHARS = 72;
+    private static final String OLD_HAS_KEY = "old_has_key";
+    private static final String NEW_HAS_KEY = "new_has_key";
+    private static final String OLD_IS_NUMBERED = "old_is_numbered";
+    private static final String NEW_HAS_NUMBER = "new_has_number";
+
+    /** A change that fails, with the rule that it breaks. */
+    record Refusal(String condition, String rule) {}
 
     /** A change that is undone, because an object that was loaded earlier has caused it. */
     record Loss(String column, String condition) {}
+
+    /** The conditions that the rules share, by their names. None is ever NULL. */
+    private Map<String, String> conditions() {
+        Map<String, String> all = new LinkedHashMap<>();
+        all.put(OLD_HAS_KEY, subject.dialect().hasKey(subject.key(), "OLD." + subject.keySql()));
+        all.put(NEW_HAS_KEY, subject.dialect().hasKey(subject.key(), "NEW." + subject.keySql()));
+        all.put(OLD_IS_NUMBERED, isNumbered("OLD"));
+        all.put(NEW_HAS_NUMBER, hasNumber("NEW"));
+        return all;
+    }
+
+    /**
+     * SQLite's triggers have no variables, so there a condition stands in the place of its name.
+     */
+    private String is(String name) {
+        return subject.dialect() instanceof SqliteDialect
+                ? '(' + conditions().get(name) + ')'
+                : name;
+    }
+
+    /** Joins conditions with AND, on several lines if they are long. */
+    static String all(String... conditions) {
+        String line = String.join(" AND ", conditions);
+        return line.length() <= LINE_CHARS ? line : String.join("\n    AND ", conditions);
+    }
 
     List<Refusal> refusals() {
         Dialect dialect = subject.dialect();
@@ -34,21 +69,18 @@ record GuardRules(Subject subject, boolean fillsKeys) {
         String key = subject.keySql();
         List<Refusal> all = new ArrayList<>();
         all.add(
-                refusal(
-                        "NOT (%s) AND NOT (%s) AND %s <> %s"
-                                .formatted(
-                                        lacksKey("OLD"),
-                                        lacksKey("NEW"),
-                                        dialect.keyDigits(subject.key(), "OLD." + key),
-                                        dialect.keyDigits(subject.key(), "NEW." + key)),
+                new Refusal(
+                        all(
+                                is(OLD_HAS_KEY),
+                                is(NEW_HAS_KEY),
+                                dialect.keysDiffer(subject.key(), "NEW." + key, "OLD." + key)),
                         "a row keeps its key"));
+        String number = columns.number();
         all.add(
                 ofNumbered(
-                        "NOT "
-                                + lacksNumber("NEW")
-                                + " AND "
-                                + dialect.differExactly(
-                                        "NEW." + columns.number(), "OLD." + columns.number()),
+                        all(
+                                is(NEW_HAS_NUMBER),
+                                dialect.differExactly("NEW." + number, "OLD." + number)),
                         "number"));
         if (columns.series() != null) {
             all.add(ofNumbered(changes(columns.series()), "series"));
@@ -63,33 +95,43 @@ record GuardRules(Subject subject, boolean fillsKeys) {
                                             date, "NEW." + columns.date(), "OLD." + columns.date()),
                             "date"));
         }
-        if (!columns.where().equals(TableDescription.ALL)) {
-            all.add(ofNumbered("NOT (" + holds("NEW", columns.where()) + ")", "sequence"));
+        if (subject.hasScope()) {
+            all.add(ofNumbered(fails("NEW", columns.where()), "sequence"));
         }
         return all;
     }
 
     /** None of these changes meets a refusal, before or after it is undone. */
     List<Loss> losses() {
-        Dialect dialect = subject.dialect();
         JdbcColumns columns = subject.columns();
         List<Loss> all = new ArrayList<>();
         String key = subject.keySql();
-        all.add(
-                new Loss(
-                        key,
-                        lacksKey("NEW") + " AND OLD." + key + " IS NOT NULL AND " + changes(key)));
-        all.add(new Loss(columns.number(), lacksNumber("NEW") + " AND " + isNumbered()));
+        if (subject.dialect() instanceof SqliteDialect) { // a procedure restores it in any case
+            all.add(
+                    new Loss(
+                            key,
+                            all(
+                                    "NOT " + is(NEW_HAS_KEY),
+                                    "OLD." + key + " IS NOT NULL",
+                                    changes(key))));
+        }
+        all.add(new Loss(columns.number(), all(is(OLD_IS_NUMBERED), "NOT " + is(NEW_HAS_NUMBER))));
         // A due row may have drawn its number for this date already.
         if (columns.date() != null && stored(columns.date()) != null) {
+            String isErased = "NEW.%1$s IS NULL AND OLD.%1$s IS NOT NULL".formatted(columns.date());
+            boolean isAlwaysFinal =
+                    !subject.hasScope() && columns.when().equals(TableDescription.ALL);
             all.add(
                     new Loss(
                             columns.date(),
-                            "NEW.%1$s IS NULL AND OLD.%1$s IS NOT NULL AND (%2$s OR %3$s)"
-                                    .formatted(
-                                            columns.date(),
-                                            isNumbered(),
-                                            holds("OLD", subject.isFinal()))));
+                            isAlwaysFinal
+                                    ? isErased
+                                    : all(
+                                            isErased,
+                                            "(%s\n      OR %s)"
+                                                    .formatted(
+                                                            is(OLD_IS_NUMBERED),
+                                                            holds("OLD", subject.isFinal())))));
         }
         // The numbering has stored the spelling of the counter, which a stale object does not have.
         String series = columns.series();
@@ -97,88 +139,108 @@ record GuardRules(Subject subject, boolean fillsKeys) {
             all.add(
                     new Loss(
                             series,
-                            "%s AND NOT (%s) AND %s"
-                                    .formatted(
-                                            dialect.differExactly("NEW." + series, "OLD." + series),
-                                            changes(series),
-                                            isNumbered())));
+                            all(
+                                    is(OLD_IS_NUMBERED),
+                                    "NEW.%1$s = OLD.%1$s".formatted(series),
+                                    subject.dialect()
+                                            .differExactly("NEW." + series, "OLD." + series))));
         }
         return all;
     }
 
     /**
-     * The rules as statements of a trigger that can change NEW.
+     * The rules as a block of a trigger that can change NEW.
      *
-     * @param assign returns the statement that sets a column of NEW to a value
-     * @param refuse returns the statement that fails with a message
+     * @param declaration declares a condition, from its name and its SQL
+     * @param assignment sets a column of NEW to a value
+     * @param refuse returns the statement that fails for a broken rule
      */
-    String procedure(BinaryOperator<String> assign, UnaryOperator<String> refuse) {
+    String procedure(
+            String block, String declaration, String assignment, UnaryOperator<String> refuse) {
+        StringBuilder declarations = new StringBuilder();
+        conditions()
+                .forEach(
+                        (name, sql) ->
+                                declarations.append(
+                                        declaration.formatted(
+                                                name,
+                                                sql.length() < 40 ? ' ' + sql : "\n  " + sql)));
         StringBuilder text = new StringBuilder();
-        String rule = "IF %s THEN\n  %s;\nEND IF;\n";
-        for (Loss loss : losses()) {
-            text.append(
-                    rule.formatted(
-                            loss.condition, assign.apply(loss.column, "OLD." + loss.column)));
-        }
+        String rule = "IF %s THEN\n%sEND IF;\n";
+        BiConsumer<String, String> restore =
+                (condition, column) ->
+                        text.append(
+                                rule.formatted(
+                                        condition,
+                                        assignment.formatted(column, "OLD." + column).indent(2)));
+        losses().forEach(loss -> restore.accept(loss.condition, loss.column));
         for (Refusal refusal : refusals()) {
-            text.append(rule.formatted(refusal.condition, refuse.apply(refusal.message)));
+            text.append(rule.formatted(refusal.condition, refuse.apply(refusal.rule).indent(2)));
         }
         // What differs by now is a key's spelling, a blank key or a timestamp's precision.
         String key = subject.keySql();
-        text.append(
-                rule.formatted(
-                        lacksKey("NEW") + " OR NOT (" + lacksKey("OLD") + ")",
-                        assign.apply(key, "OLD." + key)));
+        restore.accept(OLD_HAS_KEY + " OR NOT " + NEW_HAS_KEY, key);
         if (fillsKeys) {
             text.append(
                     rule.formatted(
-                            lacksKey("NEW") + " AND " + entersScope(),
-                            assign.apply(key, subject.newKey())));
+                            all("NOT " + OLD_HAS_KEY, "NOT " + NEW_HAS_KEY, entersScope()),
+                            assignment.formatted(key, subject.newKey()).indent(2)));
         }
         String date = subject.columns().date();
-        if (date != null && stored(date) != null) {
-            text.append(
-                    rule.formatted(
-                            "NEW.%1$s <> OLD.%1$s AND %2$s".formatted(date, isNumbered()),
-                            assign.apply(date, "OLD." + date)));
+        Field ofDate = date == null ? null : stored(date);
+        if (ofDate != null && ofDate.type().contains("time")) {
+            restore.accept(all(OLD_IS_NUMBERED, "NEW.%1$s <> OLD.%1$s".formatted(date)), date);
         }
-        return text.toString();
+        return block.formatted(declarations.toString().indent(2), text.toString().indent(2));
+    }
+
+    /**
+     * The condition that an INSERT gets a key. An old invoice that a correction inserts again gets
+     * none, because the audit would take it for a new one.
+     *
+     * @param isGuarded the condition that the INSERT is no correction
+     */
+    String needsKey(String isGuarded) {
+        String lacksKey = subject.dialect().lacksKey(subject.key(), "NEW." + subject.keySql());
+        return subject.key().isNullable()
+                ? all(lacksKey, "(%s\n      OR %s)".formatted(lacksNumber("NEW"), isGuarded))
+                : lacksKey;
     }
 
     String entersScope() {
         String where = subject.columns().where();
-        return holds("NEW", where) + " AND NOT (" + holds("OLD", where) + ')';
+        return all(holds("NEW", where), fails("OLD", where));
     }
 
-    /** The message for a number that the numbering has not stored. */
-    String foreignNumber() {
-        return refusal("", "only the numbering gives numbers").message();
+    /** The message for a broken rule, as a literal. MySQL allows 128 characters. */
+    String message(String rule) {
+        Dialect dialect = subject.dialect();
+        String problem = "Nextval guard: " + rule + ". ";
+        String advice = "For a deliberate correction, first run " + dialect.correction();
+        return dialect instanceof SqliteDialect
+                ? dialect.literal(problem + advice)
+                : dialect.literal(problem) + "\n  " + dialect.literal(advice);
     }
 
     private Refusal ofNumbered(String condition, String what) {
-        return refusal(condition + " AND " + isNumbered(), "a numbered row keeps its " + what);
-    }
-
-    /** MySQL allows 128 characters. */
-    private Refusal refusal(String condition, String rule) {
-        return new Refusal(
-                condition,
-                "Nextval guard: "
-                        + rule
-                        + ". For a deliberate correction, first run "
-                        + subject.dialect().correction());
-    }
-
-    private String isNumbered() {
-        return isNumbered("OLD");
+        return new Refusal(all(is(OLD_IS_NUMBERED), condition), "a numbered row keeps its " + what);
     }
 
     /** The condition that a row has a number of the sequence. It is never NULL. */
     String isNumbered(String row) {
-        String where = subject.columns().where();
-        return "NOT "
-                + lacksNumber(row)
-                + (where.equals(TableDescription.ALL) ? "" : " AND " + holds(row, where));
+        return subject.hasScope()
+                ? all(hasNumber(row), holds(row, subject.columns().where()))
+                : hasNumber(row);
+    }
+
+    private String hasNumber(String row) {
+        String number = row + '.' + subject.columns().number();
+        List<String> blanks = subject.blanks();
+        return number
+                + " IS NOT NULL"
+                + (blanks.isEmpty()
+                        ? ""
+                        : " AND " + number + " NOT IN (" + String.join(", ", blanks) + ')');
     }
 
     /** An empty text is never a number, whatever the placeholder. */
@@ -190,10 +252,6 @@ record GuardRules(Subject subject, boolean fillsKeys) {
                 : "(%1$s IS NULL OR %1$s IN (%2$s))".formatted(number, String.join(", ", blanks));
     }
 
-    private String lacksKey(String row) {
-        return subject.dialect().lacksKey(subject.key(), row + '.' + subject.keySql());
-    }
-
     private String changes(String sql) {
         return subject.dialect().differ(valueOf("NEW", sql), valueOf("OLD", sql));
     }
@@ -201,6 +259,10 @@ record GuardRules(Subject subject, boolean fillsKeys) {
     /** The condition that a condition of the description is true for a row. It is never NULL. */
     String holds(String row, String condition) {
         return valueOf(row, "CASE WHEN " + condition + " THEN 1 ELSE 0 END") + " = 1";
+    }
+
+    private String fails(String row, String condition) {
+        return valueOf(row, "CASE WHEN " + condition + " THEN 1 ELSE 0 END") + " = 0";
     }
 
     /** The value of a column or an expression of the description, for the row OLD or NEW. */
@@ -218,7 +280,8 @@ record GuardRules(Subject subject, boolean fillsKeys) {
                         .collect(Collectors.joining(", "));
         return columns.isEmpty()
                 ? '(' + sql + ')'
-                : "(SELECT %s FROM (SELECT %s) AS %s)".formatted(sql, columns, subject.alias());
+                : "(SELECT %s\n        FROM (SELECT %s) AS %s)"
+                        .formatted(sql, columns, subject.alias());
     }
 
     /** Returns null for an expression and for a generated column, which cannot be assigned. */

@@ -6,7 +6,6 @@ import io.nextval.numbering.sql.catalog.TableCatalog.Field;
 import io.nextval.numbering.sql.catalog.TableCatalog.Index;
 import io.nextval.numbering.sql.catalog.TableCatalog.Relation;
 import io.nextval.numbering.sql.columns.TableDescription;
-import io.nextval.sql.model.Numbering;
 
 import org.jspecify.annotations.Nullable;
 
@@ -27,8 +26,11 @@ final class Indexes {
     private final List<Step> steps = new ArrayList<>();
     private final List<String> wayBack = new ArrayList<>();
 
+    private boolean lacksUniqueIndex;
+
     private interface Source {
-        IndexDefinition get() throws SQLException;
+        /** Returns null if the index cannot be built. */
+        @Nullable IndexDefinition get() throws SQLException;
     }
 
     /**
@@ -54,6 +56,10 @@ final class Indexes {
         return steps;
     }
 
+    boolean lacksUniqueIndex() {
+        return lacksUniqueIndex;
+    }
+
     /** Drops the command's indexes, as they will be after the steps. */
     List<String> wayBack() {
         return wayBack;
@@ -76,17 +82,22 @@ final class Indexes {
     }
 
     /** Returns the index that a trigger must stand in for; null if there is none. */
-    @Nullable IndexDefinition ofNumber(Numbering numbering) throws SQLException {
-        UniqueNumbers unique = new UniqueNumbers(subject, numbering, findings);
-        for (Index index : catalog.relation().indexes()) {
-            if (rules.isOnNumber(index) && unique.isTooStrict(index)) {
-                findings.doubts.add(
-                        "the unique index %s would refuse a number that another series or period also has. Drop it or its constraint, or give the sequence a FORMAT that shows both"
-                                .formatted(index.name()));
-            }
-        }
+    @Nullable IndexDefinition ofNumber(UniqueNumbers unique, Request.Accepted accepted)
+            throws SQLException {
+        catalog.leaves().stream()
+                .flatMap(leaf -> leaf.indexes().stream())
+                .filter(index -> rules.isOnNumber(index) && unique.isTooStrict(index))
+                .forEach(
+                        index ->
+                                findings.addOfConstraint(
+                                        findings.doubts,
+                                        "the unique index %s would refuse a number that another series or period also has. Drop it or its constraint, or give the sequence a FORMAT that shows both"
+                                                .formatted(index.name()),
+                                        index.name(),
+                                        accepted));
         IndexDefinition plain = unique.definition();
         if (plain == null) {
+            lacksUniqueIndex = true;
             return null;
         }
         Wanted wanted =
@@ -130,7 +141,11 @@ final class Indexes {
         return unique.dependsOnSession(plain)
                 || (mySql.isMariaDb()
                         && all.stream().noneMatch(index -> isCurrent(index, wanted))
-                        && !(plain.isPlain() && wanted.source.get().isPlain()));
+                        && !(plain.isPlain() && isPlain(wanted.source.get())));
+    }
+
+    private static boolean isPlain(@Nullable IndexDefinition index) {
+        return index != null && index.isPlain();
     }
 
     private static boolean isCurrent(Index index, Wanted wanted) {
@@ -208,6 +223,10 @@ final class Indexes {
                     .filter(index -> !own.contains(index))
                     .noneMatch(wanted.serves)) {
                 definition = definition == null ? wanted.source.get() : definition;
+                if (definition == null) {
+                    lacksUniqueIndex = true;
+                    return;
+                }
                 String name = names.free(leaf, wanted.role + wanted.version);
                 List<String> drop = dialect.dropIndex(subject, leaf, name, !definition.isPlain());
                 create.addAll(dialect.createIndex(subject, leaf, name, definition));

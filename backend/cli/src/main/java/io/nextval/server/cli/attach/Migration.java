@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The steps that a table still lacks, and the statements that undo all steps. One thread. */
 final class Migration {
@@ -27,6 +28,9 @@ final class Migration {
 
     private final List<String> onlineWayBack = new ArrayList<>();
     private boolean changesGuard;
+    private boolean hasUniqueCheck;
+    private boolean hadUniqueCheck;
+    private boolean lacksUniqueIndex;
 
     /**
      * What a table is to have.
@@ -54,13 +58,14 @@ final class Migration {
     }
 
     /** Plans all steps. The guard comes first, so that every later row has a key, and keeps it. */
-    static Migration of(Subject subject, Aim aim, Findings findings) throws SQLException {
+    static Migration of(Subject subject, Aim aim, Request.Accepted accepted, Findings findings)
+            throws SQLException {
         Migration migration = new Migration(subject);
-        migration.plan(aim, findings);
+        migration.plan(aim, accepted, findings);
         return migration;
     }
 
-    private void plan(Aim aim, Findings findings) throws SQLException {
+    private void plan(Aim aim, Request.Accepted accepted, Findings findings) throws SQLException {
         Names names = new Names(subject);
         OwnTriggers triggers = new OwnTriggers(subject, names, aim.hasInferredKeys);
         List<Guard> others = triggers.others();
@@ -73,23 +78,32 @@ final class Migration {
 
         Indexes indexes = new Indexes(subject, names, findings);
         indexes.ofKey(sharesKey);
-        IndexDefinition checked = indexes.ofNumber(aim.numbering);
+        IndexDefinition checked =
+                indexes.ofNumber(
+                        new UniqueNumbers(subject, aim.numbering, aim.isStrict, findings),
+                        accepted);
         indexes.ofDueRows();
         steps.addAll(indexes.steps());
-        steps.addAll(triggers.uniqueCheck(checked));
-        if (checked != null) {
+        lacksUniqueIndex = indexes.lacksUniqueIndex();
+        hadUniqueCheck = triggers.has(Guard.Role.UNIQUE);
+        hasUniqueCheck = checked != null && !aim.isStrict;
+        strictGuard.addAll(triggers.strictGuard(aim.isStrict));
+        // A strict guard makes the check needless, once it exists.
+        (aim.isStrict ? strictGuard : steps).addAll(triggers.uniqueCheck(checked, hasUniqueCheck));
+        if (hasUniqueCheck) {
             findings.notes.add(
                     "a trigger keeps the numbers unique, because an index would need a virtual column that harms this table. It cannot see a number that another transaction is writing. See docs/reference/attach.md#the-migration");
         }
-
-        strictGuard.addAll(triggers.strictGuard(aim.isStrict));
         record.addAll(triggers.takeover(aim.takeover));
         briefWayBack.addAll(0, triggers.wayBack());
         if (others.isEmpty() && dialect instanceof SqliteDialect sqlite) {
             briefWayBack.addAll(sqlite.dropCorrections(subject));
         }
         (dialect instanceof PostgresDialect ? onlineWayBack : briefWayBack)
-                .addAll(indexes.wayBack());
+                .addAll(
+                        dialect instanceof MySqlDialect mySql
+                                ? mySql.repeatable(subject, indexes.wayBack())
+                                : indexes.wayBack());
     }
 
     /** The steps that may run while the application still gives its own numbers. */
@@ -107,11 +121,27 @@ final class Migration {
         return record;
     }
 
+    List<Step> all() {
+        return Stream.of(steps, strictGuard, record).flatMap(List::stream).toList();
+    }
+
     /** The steps that can affect the application's writes. */
-    List<Step> rehearsed() {
-        List<Step> all = new ArrayList<>(steps);
-        all.addAll(strictGuard);
-        return all;
+    List<Step> effective() {
+        return Stream.concat(steps.stream(), strictGuard.stream()).toList();
+    }
+
+    /** Whether a trigger will stand in for the unique index of the numbers. */
+    boolean hasUniqueCheck() {
+        return hasUniqueCheck;
+    }
+
+    boolean hadUniqueCheck() {
+        return hadUniqueCheck;
+    }
+
+    /** Whether no index can keep the numbers unique. */
+    boolean lacksUniqueIndex() {
+        return lacksUniqueIndex;
     }
 
     boolean changesGuard() {

@@ -29,9 +29,9 @@ record Migrator(Subject subject, Duration patience, Findings findings) {
     private static final long PAUSE_MILLIS = 1_000;
 
     /** MySQL's errors for an ALGORITHM that a table does not allow, or no longer allows. */
-    static final List<Integer> OTHER_ALGORITHM = List.of(1845, 1846, 4092);
+    private static final List<Integer> OTHER_ALGORITHM = List.of(1845, 1846, 4092);
 
-    interface Attempt {
+    private interface Attempt {
         void run() throws SQLException;
     }
 
@@ -89,7 +89,7 @@ record Migrator(Subject subject, Duration patience, Findings findings) {
                         .formatted(step.firstLine(), subject.described().database().words(e));
     }
 
-    String blocked() {
+    private String blocked() {
         return "another transaction has blocked %s for %s seconds. Run the command again when it has ended, or raise --timeout"
                 .formatted(subject.table(), patience.toSeconds());
     }
@@ -122,7 +122,7 @@ record Migrator(Subject subject, Duration patience, Findings findings) {
     }
 
     /** Runs statements in the current transaction of PostgreSQL or SQLite. */
-    void runLocking(List<String> statements) throws SQLException {
+    private void runLocking(List<String> statements) throws SQLException {
         if (subject.dialect() instanceof PostgresDialect postgres) {
             subject.session().execute(postgres.beginRetried(subject.table()));
         }
@@ -177,8 +177,40 @@ record Migrator(Subject subject, Duration patience, Findings findings) {
         if (subject.dialect() instanceof PostgresDialect) {
             subject.session().execute(PostgresDialect.BRIEF_WAIT); // it holds its other rows
         }
+        List<List<String>> before = numbersAndCounters(ids);
         try (PreparedStatement update = prepare(sql, ids)) {
             int unused = update.executeUpdate();
+        }
+        if (!numbersAndCounters(ids).equals(before)) {
+            throw new SQLException(
+                    "a trigger changes the number, the series or the date of a row that only gets its key, so these rows were left as they were",
+                    "27000");
+        }
+    }
+
+    /** Locks the rows, so that only a trigger can change them until the transaction ends. */
+    private List<List<String>> numbersAndCounters(List<Object> ids) throws SQLException {
+        StringBuilder columns = new StringBuilder(subject.columns().number());
+        subject.counterFields()
+                .forEach(
+                        field ->
+                                columns.append(", ")
+                                        .append(subject.dialect().quoted(field.name())));
+        String lock =
+                subject.dialect() instanceof PostgresDialect
+                        ? " FOR NO KEY UPDATE"
+                        : subject.dialect() instanceof MySqlDialect ? " FOR UPDATE" : "";
+        String sql =
+                "SELECT %s FROM %s WHERE %s IN (%s) ORDER BY %3$s%s"
+                        .formatted(
+                                columns,
+                                subject.table(),
+                                subject.columns().id(),
+                                String.join(", ", Collections.nCopies(ids.size(), "?")),
+                                lock);
+        try (PreparedStatement query = prepare(sql, ids);
+                ResultSet rows = query.executeQuery()) {
+            return Session.texts(rows);
         }
     }
 
@@ -222,7 +254,7 @@ record Migrator(Subject subject, Duration patience, Findings findings) {
     }
 
     /** Repeats an attempt while other transactions block it. */
-    void retry(Attempt attempt) throws SQLException, InterruptedException {
+    private void retry(Attempt attempt) throws SQLException, InterruptedException {
         long begin = System.nanoTime();
         while (true) {
             try {

@@ -14,6 +14,8 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** The SQL of MySQL 8.0.23 and MariaDB 10.4, and of their later versions. Stateless. */
@@ -24,9 +26,8 @@ record MySqlDialect(boolean isMariaDb) implements Dialect {
 
     static final String DEFAULT_WAITS =
             "SET SESSION lock_wait_timeout = DEFAULT, innodb_lock_wait_timeout = DEFAULT";
-    static final String END_NUMBERING = "SET @nextval_numbering = NULL";
-
     private static final String DROP = "DROP TRIGGER IF EXISTS ";
+    private static final Pattern DROPPED = Pattern.compile(" DROP (INDEX|COLUMN) `(\\w+)`");
     private static final int LOCK_TIMEOUT = 1205;
     private static final int DEADLOCK = 1213;
     private static final String ONLINE = ", ALGORITHM=INPLACE, LOCK=NONE";
@@ -34,7 +35,8 @@ record MySqlDialect(boolean isMariaDb) implements Dialect {
             """
             CREATE TRIGGER %s %s ON %s FOR EACH ROW
             BEGIN
-              DECLARE nextval_mark TEXT DEFAULT '%s';
+              DECLARE nextval_mark TEXT DEFAULT
+                '%s';
               IF %s THEN
             %s  END IF;
             END""";
@@ -94,7 +96,7 @@ record MySqlDialect(boolean isMariaDb) implements Dialect {
     @Override
     public String differInTime(Field date, String one, String other) {
         return date.type().contains("time")
-                ? "%1$s <> %2$s AND COALESCE(TIMESTAMPDIFF(SECOND, %1$s, %2$s), 1) <> 0"
+                ? "%1$s <> %2$s\n    AND COALESCE(TIMESTAMPDIFF(SECOND, %1$s, %2$s), 1) <> 0"
                         .formatted(one, other)
                 : one + " <> " + other;
     }
@@ -102,11 +104,6 @@ record MySqlDialect(boolean isMariaDb) implements Dialect {
     @Override
     public String correction() {
         return "SET @nextval_correction = 1";
-    }
-
-    @Override
-    public List<String> asNumbering(String update) {
-        return List.of("SET @nextval_numbering = 1", update, END_NUMBERING);
     }
 
     @Override
@@ -187,7 +184,10 @@ record MySqlDialect(boolean isMariaDb) implements Dialect {
         String key = subject.keySql();
         String update =
                 rules.procedure(
-                        (column, value) -> "SET NEW." + column + " = " + value, this::signal);
+                        "BEGIN\n%s%sEND;",
+                        "DECLARE %s BOOLEAN DEFAULT%s;\n",
+                        "SET NEW.%s = %s;",
+                        rule -> signal(rules, rule));
         return pair(
                 subject,
                 name,
@@ -195,7 +195,7 @@ record MySqlDialect(boolean isMariaDb) implements Dialect {
                 "BEFORE",
                 new Rule("NOT (@nextval_correction <=> 1)", update),
                 new Rule(
-                        lacksKey(subject.key(), "NEW." + key),
+                        rules.needsKey("NOT (@nextval_correction <=> 1)"),
                         "SET NEW." + key + " = " + subject.newKey() + ";"));
     }
 
@@ -203,7 +203,7 @@ record MySqlDialect(boolean isMariaDb) implements Dialect {
     @Override
     public Creation strictGuard(GuardRules rules, String name, String mark) {
         String foreign =
-                "NOT (@nextval_numbering <=> 1 OR @nextval_correction <=> 1) AND "
+                "NOT (@nextval_numbering <=> 1 OR @nextval_correction <=> 1)\n      AND "
                         + rules.isNumbered("NEW");
         return pair(
                 rules.subject(),
@@ -211,9 +211,9 @@ record MySqlDialect(boolean isMariaDb) implements Dialect {
                 mark,
                 "AFTER",
                 new Rule(
-                        foreign + " AND NOT (" + rules.isNumbered("OLD") + ')',
-                        signal(rules.foreignNumber()) + ';'),
-                new Rule(foreign, signal(rules.foreignNumber()) + ';'));
+                        foreign + "\n      AND NOT (" + rules.isNumbered("OLD") + ')',
+                        signal(rules, GuardRules.FOREIGN_NUMBER)),
+                new Rule(foreign, signal(rules, GuardRules.FOREIGN_NUMBER)));
     }
 
     /**
@@ -250,8 +250,8 @@ record MySqlDialect(boolean isMariaDb) implements Dialect {
                 List.of(DROP + trigger));
     }
 
-    private String signal(String message) {
-        return "SIGNAL SQLSTATE '45000' SET MESSAGE_TEXT = " + literal(message);
+    private static String signal(GuardRules rules, String rule) {
+        return "SIGNAL SQLSTATE '45000' SET MESSAGE_TEXT =\n  " + rules.message(rule) + ';';
     }
 
     private Creation pair(
@@ -383,6 +383,33 @@ record MySqlDialect(boolean isMariaDb) implements Dialect {
         return hasColumn
                 ? List.of(index, drop + "COLUMN " + quoted(name) + ONLINE)
                 : List.of(index);
+    }
+
+    /** Lets the statements of {@link #dropIndex} run twice. MySQL has no IF EXISTS for them. */
+    List<String> repeatable(Subject subject, List<String> drops) {
+        Relation relation = subject.catalog().relation();
+        List<String> all = new ArrayList<>();
+        for (String drop : drops) {
+            Matcher what = DROPPED.matcher(drop);
+            if (isMariaDb || !what.find()) {
+                all.add(DROPPED.matcher(drop).replaceFirst(" DROP $1 IF EXISTS `$2`"));
+                continue;
+            }
+            String list =
+                    what.group(1).equals("INDEX")
+                            ? "statistics WHERE index_name"
+                            : "columns WHERE column_name";
+            all.add(
+                    "SET @nextval_drop = IF(EXISTS (SELECT 1 FROM information_schema.%s = '%s' AND table_schema = %s AND table_name = %s), %s, 'DO 0')"
+                            .formatted(
+                                    list,
+                                    what.group(2),
+                                    schema(relation),
+                                    literal(relation.name()),
+                                    literal(drop)));
+            all.addAll(List.of("PREPARE nextval_drop FROM @nextval_drop", "EXECUTE nextval_drop"));
+        }
+        return all;
     }
 
     /** The client and Flyway need another delimiter around a trigger. The server ignores it. */

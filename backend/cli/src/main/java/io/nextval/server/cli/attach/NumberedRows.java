@@ -2,7 +2,10 @@ package io.nextval.server.cli.attach;
 
 import io.nextval.numbering.Document;
 import io.nextval.numbering.sql.SqlTable;
+import io.nextval.numbering.sql.catalog.Triggers;
 import io.nextval.numbering.sql.columns.TableDescription;
+import io.nextval.numbering.sql.database.Database;
+import io.nextval.numbering.sql.database.QuestionMarks;
 
 import org.jspecify.annotations.Nullable;
 
@@ -16,14 +19,44 @@ final class NumberedRows {
     private static final int PAGE_ROWS = 20_000;
 
     private final SqlTable rows;
+    private final String scope;
     private @Nullable Object last;
 
-    private NumberedRows(SqlTable rows) {
+    private NumberedRows(SqlTable rows, String scope) {
         this.rows = rows;
+        this.scope = scope;
     }
 
-    static void forEach(SqlTable rows, Consumer<Document> sink) throws SQLException {
-        NumberedRows pages = new NumberedRows(rows);
+    /** Reads the rows that neither {@code where} nor the guard of another sequence selects. */
+    static void forEachOutside(SqlTable rows, Consumer<Document> sink) throws SQLException {
+        TableDescription table = rows.description();
+        if (table.scope().equals(TableDescription.ALL)) {
+            return;
+        }
+        StringBuilder claimed = new StringBuilder('(' + table.scope() + ')');
+        for (String other : new Triggers(rows.database(), table).read().otherScopes().values()) {
+            String scope = rows.database().isPostgres() ? QuestionMarks.escaped(other) : other;
+            if (!other.equals(TableDescription.ALL) && isValid(rows, scope)) {
+                claimed.append(" OR (").append(scope).append(')');
+            }
+        }
+        forEach(rows, "CASE WHEN " + claimed + " THEN 1 ELSE 0 END = 0", sink);
+    }
+
+    /** A column of another guard's condition may have been renamed since. */
+    private static boolean isValid(SqlTable rows, String scope) throws SQLException {
+        try {
+            return !new NumberedRows(rows, scope).read("1 = 0", null, 1, row -> {});
+        } catch (SQLException e) {
+            if (Database.isOfServer(e)) {
+                throw e;
+            }
+            return false;
+        }
+    }
+
+    static void forEach(SqlTable rows, String scope, Consumer<Document> sink) throws SQLException {
+        NumberedRows pages = new NumberedRows(rows, scope);
         String id = rows.description().id().sql();
         boolean hasMore = pages.read(id + " IS NOT NULL", null, PAGE_ROWS, sink);
         while (hasMore) {
@@ -44,7 +77,7 @@ final class NumberedRows {
                                 rows.queries().columns(false),
                                 table.table(),
                                 table.hasNumber(),
-                                table.scope(),
+                                scope,
                                 condition,
                                 table.id().sql(),
                                 hasLimit ? " LIMIT " + limit : "");

@@ -34,21 +34,37 @@ record OldFaults(Request request, CounterComparison comparison, Findings finding
                                                 table.counts().misdated, table.counts().fitting));
             }
             States.leftOut(table.subject()).forEach(fault -> acceptable(table.findings(), fault));
-            table.reportIssuedElsewhere(table.counts());
+            if (!request.accepted().oldNumbers() || !request.applies()) {
+                table.reportIssuedElsewhere(table.counts());
+            }
             if (!table.isTakenOver()) {
                 checkSpellings(table);
             }
         }
         faults.forEach(fault -> acceptable(findings, fault));
         findings.notes.addAll(comparison.ofOtherTables());
+        Request.Accepted accepted = request.accepted();
+        for (String fault : comparison.outside()) {
+            findings.add(
+                    findings.doubts, fault, accepted.outsideNumbers(), "--accept-outside-numbers");
+        }
+        if (!tables.get(0).beginsSwitch()) {
+            ahead(comparison.ahead(), accepted.countersAhead());
+            ahead(comparison.leftAhead(true), accepted.countersAhead());
+            // Such a counter is usually that of a tenant in another database.
+            ahead(comparison.leftAhead(false), accepted.countersAhead() || accepted.oldNumbers());
+        }
+    }
+
+    private void ahead(List<String> faults, boolean isAccepted) {
+        faults.forEach(
+                fault ->
+                        findings.add(
+                                findings.doubts, fault, isAccepted, "--accept-counters-ahead"));
     }
 
     private void acceptable(Findings to, String fault) {
-        if (request.acceptsOldNumbers()) {
-            to.notes.add(fault);
-        } else {
-            to.doubts.add(fault + ". To accept this, add --accept-old-numbers");
-        }
+        to.add(to.doubts, fault, request.accepted().oldNumbers(), "--accept-old-numbers");
     }
 
     private void refuseWrongDescription(Subject subject, RowCounts counts) {
@@ -58,7 +74,7 @@ record OldFaults(Request request, CounterComparison comparison, Findings finding
                     subject.described(),
                     "the row with the id %s has '%s' for a number. If that stands for no number, name it with placeholder, or set such rows to NULL"
                             .formatted(blank.id(), Objects.toString(blank.number(), "")));
-        } else if (request.acceptsOldNumbers()) {
+        } else if (request.accepted().oldNumbers()) {
             return;
         } else if (counts.misdated > counts.fitting / 2) {
             throw Subject.refusal(
@@ -96,7 +112,7 @@ record OldFaults(Request request, CounterComparison comparison, Findings finding
             String fault =
                     "the database takes these spellings for one series, but each would get its own counter: %s. Give the numbered rows of each series one spelling"
                             .formatted(pairs);
-            if (request.acceptsOldNumbers()) {
+            if (request.accepted().oldNumbers()) {
                 table.findings().notes.add(fault);
             } else {
                 table.findings()

@@ -78,21 +78,29 @@ final class OwnTriggers {
     }
 
     List<Step> notifier(boolean isWanted) throws SQLException {
-        return isWanted && dialect instanceof PostgresDialect postgres
+        if (!(dialect instanceof PostgresDialect postgres)) {
+            return List.of();
+        }
+        Source source = (name, mark) -> postgres.notifier(rules, name, mark);
+        return isWanted
                 ? plan(
                         Role.NOTIFIER,
                         "This trigger tells nextval number of each row that becomes due.",
-                        (name, mark) -> postgres.notifier(rules, name, mark))
-                : drop(own(Role.NOTIFIER), "Without --notify, the notifications end.");
+                        source)
+                : omit(Role.NOTIFIER, "Without --notify, the notifications end.", source);
     }
 
     List<Step> strictGuard(boolean isWanted) throws SQLException {
+        Source source = (name, mark) -> dialect.strictGuard(rules, name, mark);
         return isWanted
                 ? plan(
                         Role.STRICT,
                         "The guard refuses every number that the numbering has not stored.",
-                        (name, mark) -> dialect.strictGuard(rules, name, mark))
-                : drop(own(Role.STRICT), "The guard accepts the application's own numbers again.");
+                        source)
+                : omit(
+                        Role.STRICT,
+                        "The guard accepts the application's own numbers again.",
+                        source);
     }
 
     /**
@@ -100,13 +108,20 @@ final class OwnTriggers {
      *
      * @param index null if the table needs none
      */
-    List<Step> uniqueCheck(@Nullable IndexDefinition index) throws SQLException {
-        return index != null && dialect instanceof MySqlDialect mySql
-                ? plan(
-                        Role.UNIQUE,
-                        "Two documents cannot have the same number.",
-                        (name, mark) -> mySql.uniqueCheck(rules, index, name, mark))
-                : drop(own(Role.UNIQUE), "An index keeps the numbers unique.");
+    List<Step> uniqueCheck(@Nullable IndexDefinition index, boolean isWanted) throws SQLException {
+        if (index == null || !(dialect instanceof MySqlDialect mySql)) {
+            return drop(own(Role.UNIQUE), "An index keeps the numbers unique.");
+        }
+        Source source = (name, mark) -> mySql.uniqueCheck(rules, index, name, mark);
+        return isWanted
+                ? plan(Role.UNIQUE, "Two documents cannot have the same number.", source)
+                : omit(Role.UNIQUE, "The strict guard keeps the numbers unique.", source);
+    }
+
+    /** The way back drops the trigger even so, because a run with other options can add it. */
+    private List<Step> omit(Role role, String purpose, Source source) throws SQLException {
+        List<Step> unused = plan(role, purpose, source);
+        return drop(own(role), purpose);
     }
 
     /**
@@ -158,7 +173,8 @@ final class OwnTriggers {
     private List<Step> plan(Role role, String purpose, Source source) throws SQLException {
         String mark =
                 subject.newGuard().mark(role)
-                        + (role == Role.GUARD && rules.fillsKeys() ? FILLS_KEYS : "");
+                        + (role == Role.GUARD && rules.fillsKeys() ? FILLS_KEYS : "")
+                        + (role == Role.GUARD ? Guard.scopeMark(subject.columns().where()) : "");
         Creation unnamed = source.create("", mark);
         // A trigger stays current when its table is renamed, unless it reads that table.
         String text = String.join("\n", unnamed.create());

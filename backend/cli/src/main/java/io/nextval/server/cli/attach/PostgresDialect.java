@@ -24,32 +24,28 @@ final class PostgresDialect implements Dialect {
 
     private static final String AUTOVACUUM_WAIT = "SET LOCAL lock_timeout = '2s'";
 
+    private static final String NIL_UUID = "'00000000-0000-0000-0000-000000000000'";
+    private static final String IS_GUARDED =
+            "current_setting('nextval.correction', true) IS DISTINCT FROM 'on'";
     private static final String FUNCTION =
-            "\n#variable_conflict use_column\nDECLARE\n  nextval_mark CONSTANT text := '%s';\nBEGIN\n%sEND ";
+            "\n#variable_conflict use_column\nDECLARE\n  nextval_mark CONSTANT text :=\n    '%s';\nBEGIN\n%sEND ";
 
-    /** A row that moves to another partition is deleted and inserted. */
     private static final String STRICT =
             """
-            IF TG_OP = 'DELETE' THEN
-              PERFORM set_config('nextval.moved', CAST(OLD.%1$s AS text), true);
-            ELSIF %2$s AND (TG_OP = 'INSERT' OR NOT (%3$s))
+            IF %s
+                AND (TG_OP = 'INSERT' OR NOT (%s))
                 AND current_setting('nextval.numbering', true) IS DISTINCT FROM 'on'
-                AND current_setting('nextval.correction', true) IS DISTINCT FROM 'on'
-                AND current_setting('nextval.moved', true) IS DISTINCT FROM CAST(NEW.%1$s AS text) THEN
-              RAISE EXCEPTION USING ERRCODE = '23000', MESSAGE = %4$s;
-            END IF;
+                AND %s THEN
+            %sEND IF;
             RETURN NULL;
             """;
 
     private static final String GUARD =
             """
             IF TG_OP = 'INSERT' THEN
-              IF %s THEN
-                NEW.%s := %s;
-              END IF;
-            ELSIF current_setting('nextval.correction', true) IS DISTINCT FROM 'on' THEN
+            %sELSIF %s THEN
             %sEND IF;
-            RETURN NEW;
+            %sRETURN NEW;
             """;
 
     /** A row whose number was erased is not reported, because a reported row counts as new. */
@@ -121,20 +117,41 @@ final class PostgresDialect implements Dialect {
     }
 
     @Override
+    public String lacksKey(Field key, String value) {
+        return key.type().equals("uuid")
+                ? "(%1$s IS NULL OR %1$s = %2$s)".formatted(value, NIL_UUID)
+                : Dialect.super.lacksKey(key, value);
+    }
+
+    @Override
+    public String hasKey(Field key, String value) {
+        return key.type().equals("uuid")
+                ? GuardRules.all(value + " IS NOT NULL", value + " <> " + NIL_UUID)
+                : Dialect.super.hasKey(key, value);
+    }
+
+    @Override
+    public String keysDiffer(Field key, String one, String other) {
+        return key.type().matches("uuid|bytea")
+                ? one + " <> " + other
+                : Dialect.super.keysDiffer(key, one, other);
+    }
+
+    @Override
     public String differ(String one, String other) {
         return one + " IS DISTINCT FROM " + other;
     }
 
     @Override
     public String differExactly(String one, String other) {
-        return "CAST(%s AS text) COLLATE \"C\" IS DISTINCT FROM CAST(%s AS text)"
+        return "CAST(%s AS text) COLLATE \"C\"\n      IS DISTINCT FROM CAST(%s AS text)"
                 .formatted(one, other);
     }
 
     @Override
     public String differInTime(Field date, String one, String other) {
         return date.type().startsWith("timestamp")
-                ? "(%1$s >= %2$s + interval '1 second' OR %1$s <= %2$s - interval '1 second') AND %1$s <> %2$s"
+                ? "%1$s <> %2$s\n    AND (%1$s >= %2$s + interval '1 second'\n      OR %1$s <= %2$s - interval '1 second')"
                         .formatted(one, other)
                 : one + " <> " + other;
     }
@@ -142,11 +159,6 @@ final class PostgresDialect implements Dialect {
     @Override
     public String correction() {
         return "SET LOCAL nextval.correction = 'on'";
-    }
-
-    @Override
-    public List<String> asNumbering(String update) {
-        return List.of("SET LOCAL nextval.numbering = 'on'", update);
     }
 
     /** A DO block is a transaction of its own. Autovacuum gives way after a second. */
@@ -238,37 +250,75 @@ final class PostgresDialect implements Dialect {
                 "DROP FUNCTION IF EXISTS " + function + "()");
     }
 
+    /**
+     * The trigger's condition is always true. It makes PostgreSQL refuse to drop the key column.
+     */
     @Override
     public Creation guard(GuardRules rules, String name, String mark) {
         Subject subject = rules.subject();
         String key = subject.keySql();
+        String needsKey = rules.needsKey(IS_GUARDED);
+        String move = "";
+        // A row that moves to another partition is inserted there, and must not get a key for that.
+        if (subject.catalog().isPartitioned() && subject.key().isNullable()) {
+            String id = "CAST(" + rules.valueOf("NEW", subject.columns().id()) + " AS text)";
+            needsKey =
+                    GuardRules.all(
+                            needsKey,
+                            "current_setting('nextval.keyless', true) IS DISTINCT FROM " + id);
+            move =
+                    "IF TG_OP = 'UPDATE' AND NEW.%s IS NULL THEN\n  PERFORM set_config('nextval.keyless', %s, true);\nEND IF;\n"
+                            .formatted(key, id);
+        }
+        String insert =
+                "IF %s THEN\n  NEW.%s := %s;\nEND IF;".formatted(needsKey, key, subject.newKey());
         String update =
                 rules.procedure(
-                        (column, value) -> "NEW." + column + " := " + value,
-                        message ->
-                                "RAISE EXCEPTION USING ERRCODE = '23000', MESSAGE = "
-                                        + literal(message));
-        String body =
-                GUARD.formatted(
-                        lacksKey(subject.key(), "NEW." + key),
-                        key,
-                        subject.newKey(),
-                        update.indent(2));
-        return trigger(subject, name, mark, "BEFORE INSERT OR UPDATE", "", body);
+                        "DECLARE\n%sBEGIN\n%sEND;",
+                        "%s boolean :=%s;\n", "NEW.%s := %s;", rule -> raise(rules, rule));
+        String when =
+                key.equals(subject.columns().id())
+                        ? ""
+                        : "\n  WHEN (NEW.%1$s IS NULL OR NEW.%1$s IS NOT NULL)".formatted(key);
+        return trigger(
+                subject,
+                name,
+                mark,
+                "BEFORE INSERT OR UPDATE",
+                when,
+                GUARD.formatted(insert.indent(2), IS_GUARDED, update.indent(2), move));
+    }
+
+    private static String raise(GuardRules rules, String rule) {
+        return "RAISE EXCEPTION USING ERRCODE = '23000', MESSAGE =\n  " + rules.message(rule) + ';';
     }
 
     @Override
     public Creation strictGuard(GuardRules rules, String name, String mark) {
         Subject subject = rules.subject();
+        String isForeign = IS_GUARDED;
+        String events = "AFTER INSERT OR UPDATE";
+        String move = "";
+        // A row that moves to another partition is deleted and inserted.
+        if (subject.catalog().isPartitioned()) {
+            String number = subject.columns().number();
+            isForeign =
+                    GuardRules.all(
+                            IS_GUARDED,
+                            "current_setting('nextval.moved', true) IS DISTINCT FROM CAST(NEW.%s AS text)"
+                                    .formatted(number));
+            events += " OR DELETE";
+            move =
+                    "IF TG_OP = 'DELETE' THEN\n  PERFORM set_config('nextval.moved', CAST(OLD.%s AS text), true);\n  RETURN NULL;\nEND IF;\n"
+                            .formatted(number);
+        }
         String body =
                 STRICT.formatted(
-                        subject.columns().number(),
                         rules.isNumbered("NEW"),
                         rules.isNumbered("OLD"),
-                        literal(rules.foreignNumber()));
-        String events =
-                "INSERT OR UPDATE" + (subject.catalog().isPartitioned() ? " OR DELETE" : "");
-        return trigger(subject, name, mark, "AFTER " + events, "", body);
+                        isForeign,
+                        raise(rules, GuardRules.FOREIGN_NUMBER).indent(2));
+        return trigger(subject, name, mark, events, "", move + body);
     }
 
     @Override
@@ -292,7 +342,7 @@ final class PostgresDialect implements Dialect {
     }
 
     /**
-     * It names no column outside its function, because that would keep ALTER COLUMN from working.
+     * It names no other column than the key outside its function, because that blocks ALTER COLUMN.
      */
     private Creation trigger(
             Subject subject, String name, String mark, String events, String when, String body) {
@@ -308,7 +358,7 @@ final class PostgresDialect implements Dialect {
                                         dollarQuoted(
                                                 "nextval",
                                                 FUNCTION.formatted(mark, body.indent(2)))),
-                        "CREATE TRIGGER %s %s ON %s FOR EACH ROW%s EXECUTE FUNCTION %s()"
+                        "CREATE TRIGGER %s %s ON %s FOR EACH ROW%s\n  EXECUTE FUNCTION %s()"
                                 .formatted(quoted(name), events, subject.table(), when, function)),
                 drop(subject, name, function));
     }

@@ -15,7 +15,7 @@ import java.util.List;
  * @param sequenceOptions clauses of CREATE SEQUENCE; null if there are none
  * @param switches the user's statement that every instance of the numbering has the key column
  * @param isStrict whether the guard must refuse other numbers; null to leave that as it is
- * @param acceptsOldNumbers whether the faults of the old numbers are known to the user
+ * @param accepted the findings that do not stop the run
  * @param takesOverAgain whether the numbers that others have given since a takeover become old
  * @param patience how long a step may be blocked
  */
@@ -26,7 +26,7 @@ public record Request(
         boolean switches,
         boolean notifies,
         @Nullable Boolean isStrict,
-        boolean acceptsOldNumbers,
+        Accepted accepted,
         boolean takesOverAgain,
         Duration patience) {
 
@@ -40,4 +40,19 @@ public record Request(
             @Nullable Path passwordFile,
             @Nullable Path migrationFile,
             @Nullable Path tableFile) {}
+
+    /**
+     * The kinds of findings that the user has checked.
+     *
+     * @param constraints the names of constraints and indexes
+     * @param outsideNumbers whether the rows outside {@code where} have numbers of their own
+     * @param downtime whether a step may abort the application's transactions
+     */
+    public record Accepted(
+            boolean oldNumbers,
+            boolean triggers,
+            List<String> constraints,
+            boolean countersAhead,
+            boolean outsideNumbers,
+            boolean downtime) {}
 }

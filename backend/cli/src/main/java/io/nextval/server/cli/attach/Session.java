@@ -59,6 +59,11 @@ record Session(Connection connection) implements Connections, AutoCloseable {
         }
     }
 
+    /** Evaluates a condition that names no table. */
+    boolean holds(String condition) throws SQLException {
+        return !rows("SELECT 1 FROM (SELECT 1) AS nextval_one WHERE " + condition).isEmpty();
+    }
+
     /** Returns the rows of a query as texts, with an empty one for NULL. */
     List<List<String>> rows(String sql) throws SQLException {
         try (Statement statement = connection.createStatement();
@@ -101,7 +106,7 @@ record Session(Connection connection) implements Connections, AutoCloseable {
         }
     }
 
-    private static List<List<String>> texts(ResultSet result) throws SQLException {
+    static List<List<String>> texts(ResultSet result) throws SQLException {
         List<List<String>> rows = new ArrayList<>();
         int columns = result.getMetaData().getColumnCount();
         while (result.next()) {

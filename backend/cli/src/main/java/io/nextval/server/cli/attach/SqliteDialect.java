@@ -94,11 +94,6 @@ final class SqliteDialect implements Dialect {
     }
 
     @Override
-    public List<String> asNumbering(String update) {
-        return List.of(correction(), update, "DELETE FROM " + CORRECTIONS);
-    }
-
-    @Override
     public List<String> briefly(List<String> statements, String separator) {
         return statements;
     }
@@ -169,20 +164,20 @@ final class SqliteDialect implements Dialect {
                 rules.refusals().stream()
                         .map(
                                 each ->
-                                        "SELECT RAISE(ABORT, %s)\n  WHERE %s AND %s;\n"
+                                        "SELECT RAISE(ABORT, %s)\n  WHERE %s\n    AND %s;\n"
                                                 .formatted(
-                                                        literal(each.message()),
+                                                        rules.message(each.rule()),
                                                         each.condition(),
                                                         IS_GUARDED))
                         .collect(Collectors.joining());
         String restore =
-                "UPDATE %s SET %s\n  WHERE %s AND (%s) AND %s;"
+                "UPDATE %s SET %s\n  WHERE %s\n    AND (%s)\n    AND %s;"
                         .formatted(
                                 table,
                                 rules.losses().stream()
                                         .map(
                                                 loss ->
-                                                        "%1$s = CASE WHEN %2$s THEN OLD.%1$s ELSE %1$s END"
+                                                        "%1$s = CASE WHEN %2$s\n    THEN OLD.%1$s ELSE %1$s END"
                                                                 .formatted(
                                                                         loss.column(),
                                                                         loss.condition()))
@@ -190,10 +185,10 @@ final class SqliteDialect implements Dialect {
                                 row,
                                 rules.losses().stream()
                                         .map(GuardRules.Loss::condition)
-                                        .collect(Collectors.joining(" OR ")),
+                                        .collect(Collectors.joining("\n  OR ")),
                                 IS_GUARDED);
         String fill =
-                "UPDATE %s SET %s = %s WHERE %s AND %s"
+                "UPDATE %s SET %s = %s\n  WHERE %s\n    AND %s"
                         .formatted(
                                 table,
                                 subject.keySql(),
@@ -201,7 +196,7 @@ final class SqliteDialect implements Dialect {
                                 row,
                                 lacksKey(subject.key(), subject.keySql()));
         if (rules.fillsKeys()) {
-            restore += '\n' + fill + " AND " + rules.entersScope() + ';';
+            restore += '\n' + fill + "\n    AND " + rules.entersScope() + ';';
         }
         return new Creation(
                 List.of(
@@ -221,7 +216,8 @@ final class SqliteDialect implements Dialect {
                                 "AFTER INSERT",
                                 table,
                                 mark,
-                                (fill + ';').indent(2))),
+                                (fill + "\n    AND " + rules.needsKey(IS_GUARDED) + ';')
+                                        .indent(2))),
                 Stream.of("", "_insert", "_keep").map(end -> DROP + quoted(name + end)).toList());
     }
 
@@ -231,7 +227,7 @@ final class SqliteDialect implements Dialect {
                 "SELECT 1 FROM sqlite_master WHERE type = 'trigger' AND instr(sql, '%s') > 0 AND lower(tbl_name) <> lower(%s)"
                         .formatted(CORRECTIONS, literal(subject.catalog().relation().name()));
         return subject.session().rows(others).isEmpty()
-                ? List.of("DROP TABLE " + CORRECTIONS)
+                ? List.of("DROP TABLE IF EXISTS " + CORRECTIONS)
                 : List.of();
     }
 
@@ -245,9 +241,9 @@ final class SqliteDialect implements Dialect {
         String number = rules.subject().columns().number();
         String erased = CORRECTIONS + " WHERE began = '- ' || NEW." + number;
         String refuse =
-                "SELECT RAISE(ABORT, %s)\n  WHERE %s AND %s"
+                "SELECT RAISE(ABORT, %s)\n  WHERE %s\n    AND %s"
                         .formatted(
-                                literal(rules.foreignNumber()),
+                                rules.message(GuardRules.FOREIGN_NUMBER),
                                 rules.isNumbered("NEW"),
                                 IS_GUARDED);
         String onUpdate =
@@ -351,6 +347,6 @@ final class SqliteDialect implements Dialect {
     @Override
     public List<String> dropIndex(
             Subject subject, Relation relation, String name, boolean hasColumn) {
-        return List.of("DROP INDEX " + quoted(name));
+        return List.of("DROP INDEX IF EXISTS " + quoted(name));
     }
 }

@@ -22,7 +22,8 @@ final class States {
     private States() {}
 
     /** Returns a line for each state. A due state whose name suggests a mistake is a finding. */
-    static List<String> of(Subject subject, Findings findings) throws SQLException {
+    static List<String> of(Subject subject, boolean isAccepted, Findings findings)
+            throws SQLException {
         String rows =
                 " FROM "
                         + subject.table()
@@ -76,9 +77,12 @@ final class States {
                     "%-13s %9s  %s"
                             .formatted(isDue ? "gets a number" : "stays a draft", count, name));
             if (isDue && ABANDONED.matcher(String.join(" ", values)).find()) {
-                findings.doubts.add(
+                findings.add(
+                        findings.doubts,
                         "rows whose %s would get numbers: %s. If they were never issued, write a condition (when) that only an issued document meets, such as finalized_at IS NOT NULL"
-                                .formatted(name, count));
+                                .formatted(name, count),
+                        isAccepted,
+                        "--accept-old-numbers");
             }
         }
         if (states.size() > LINES_MAX) {

@@ -16,7 +16,6 @@ import io.nextval.rules.SqlQuotes;
 import io.nextval.server.cli.tables.InvoiceTable;
 import io.nextval.server.config.StartupException;
 import io.nextval.sql.model.Numbering;
-import io.nextval.sql.model.QualifiedName;
 
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +23,7 @@ import java.sql.SQLException;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -37,6 +37,7 @@ import java.util.stream.Stream;
  * @param rows reads the table without its key column, which may not exist yet
  * @param guard that of this sequence's numbers; null if there is none
  * @param takeover null if none is recorded
+ * @param otherScopes see {@link Triggers.Found}
  * @param keySql the key column, as SQL
  * @param key the key column as it is, or as it will be added
  */
@@ -48,6 +49,7 @@ record Subject(
         SqlTable rows,
         @Nullable Guard guard,
         @Nullable TakeoverRecord takeover,
+        Map<String, String> otherScopes,
         String keySql,
         Field key) {
     static final String DEFAULT_KEY = "nextval_key";
@@ -140,6 +142,7 @@ record Subject(
                         rows,
                         guard,
                         triggers.takeover(),
+                        triggers.otherScopes(),
                         keySql,
                         key);
         subject.checkExpressions();
@@ -175,6 +178,7 @@ record Subject(
         return Stream.of(
                         columns().series(),
                         columns().date(),
+                        catalog.isPartitioned() ? columns().id() : null,
                         "CASE WHEN " + isFinal() + " THEN 1 END")
                 .filter(Objects::nonNull)
                 .toList();
@@ -186,17 +190,12 @@ record Subject(
     }
 
     static InvoiceTable withKey(InvoiceTable table, @Nullable String key) {
-        return with(table, table.sequence(), table.name(), key);
-    }
-
-    static InvoiceTable with(
-            InvoiceTable table, QualifiedName sequence, String name, @Nullable String key) {
         JdbcColumns c = table.columns();
         return new InvoiceTable(
                 table.database(),
-                sequence,
+                table.sequence(),
                 new JdbcColumns(
-                        name,
+                        c.table(),
                         c.id(),
                         key,
                         c.number(),
@@ -280,15 +279,8 @@ record Subject(
         return requireNonNullElse(description().placeholder(), "NULL");
     }
 
-    /** The columns on which a row's number, or its claim to one, depends. */
-    Set<Field> describedFields() {
-        return catalog.mentioned(
-                catalog.expanded(
-                        String.join(" ", expressions())
-                                + ' '
-                                + columns().number()
-                                + ' '
-                                + columns().id()));
+    Field number() {
+        return requireNonNull(catalog.field(columns().number()));
     }
 
     /** The columns that select a row's counter. */
@@ -330,6 +322,37 @@ record Subject(
                 .filter(Objects::nonNull)
                 .distinct()
                 .toList();
+    }
+
+    /** The table's CREATE TABLE, in MySQL, MariaDB and SQLite. */
+    String definition() throws SQLException {
+        String sql =
+                dialect instanceof MySqlDialect
+                        ? "SHOW CREATE TABLE " + table()
+                        : "SELECT name, sql FROM sqlite_master WHERE type = 'table' AND lower(name) = lower(%s)"
+                                .formatted(dialect.literal(catalog.relation().name()));
+        return session.rows(sql).get(0).get(1);
+    }
+
+    /**
+     * Runs statements and a query in a transaction that is rolled back, and read-only in
+     * PostgreSQL.
+     */
+    List<List<String>> readOnly(List<String> first, String query) throws SQLException {
+        return rows.database()
+                .transaction(
+                        false,
+                        connection -> {
+                            if (dialect instanceof PostgresDialect) {
+                                session.execute("SET TRANSACTION READ ONLY");
+                            }
+                            session.execute(first);
+                            return session.rows(query);
+                        });
+    }
+
+    boolean isValid(String condition) {
+        return session.accepts("SELECT 1 FROM " + table() + " WHERE 1 = 0 AND " + condition);
     }
 
     boolean hasRow(String condition) throws SQLException {

@@ -2,12 +2,17 @@ package io.nextval.server.cli.attach;
 
 import io.nextval.numbering.sql.catalog.Guard;
 import io.nextval.numbering.sql.catalog.TableCatalog.Field;
+import io.nextval.numbering.sql.catalog.TableCatalog.Relation;
+import io.nextval.numbering.sql.database.Database;
 
 import java.sql.SQLException;
+import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Reads from the catalog the harm that a rehearsal cannot show. One thread. */
-record Surroundings(Subject subject, Migration migration, Findings findings) {
+/** Reads from the catalog why the migration would fail, or harm its surroundings. One thread. */
+record Surroundings(
+        Subject subject, Migration migration, Request.Accepted accepted, Findings findings) {
     private static final String UNGUARDED_CHILDREN =
             """
             SELECT CAST(CAST(c.oid AS regclass) AS text) FROM pg_inherits JOIN pg_class c ON c.oid = inhrelid \
@@ -26,7 +31,21 @@ record Surroundings(Subject subject, Migration migration, Findings findings) {
     private static final String SLOTS =
             "SELECT slot_name FROM pg_replication_slots WHERE database = current_database() AND plugin = 'pgoutput' ORDER BY 1";
 
+    /** Matches what MySQL refuses in a generated column. */
+    private static final Pattern VOLATILE =
+            Pattern.compile(
+                    "(?i)\\b(now|cur(date|time)|sysdate|unix_timestamp|rand|uuid|user|database)\\s*\\(|\\b(current_|utc_|localtime)(date|time|timestamp|stamp|user)?\\b");
+
     void check() throws SQLException {
+        for (Step step : migration.steps()) {
+            if (step instanceof Step.Online online
+                    && online.index() != null
+                    && !canBuild(online.index())) {
+                findings.harms.add(
+                        "the database cannot build the index for \"%s\". Create an index for this purpose yourself, or give the columns of the description plain types and NOT NULL"
+                                .formatted(step.purpose().replaceFirst("\\.$", "")));
+            }
+        }
         if (subject.dialect() instanceof MySqlDialect mySql) {
             checkMySql(mySql);
             return;
@@ -36,8 +55,70 @@ record Surroundings(Subject subject, Migration migration, Findings findings) {
         }
         if (!subject.hasKeyColumn()) {
             findings.notes.add(
-                    "the table gets a further column. Check the application for statements that rely on the number of its columns, such as INSERT INTO archive SELECT *");
+                    "the table gets a further column. Check the application for statements that rely on the number of its columns, such as INSERT INTO archive SELECT *"
+                            + (subject.dialect() instanceof PostgresDialect
+                                    ? ", and for functions that list the columns of its row type"
+                                    : ""));
         }
+    }
+
+    private boolean canBuild(IndexDefinition index) throws SQLException {
+        if (index.parts().equals(List.of(subject.keySql()))) {
+            return true;
+        } else if (subject.dialect() instanceof MySqlDialect) {
+            String sql = String.join(" ", index.parts()) + ' ' + index.predicate();
+            return index.isPlain()
+                    || !(VOLATILE.matcher(sql.replaceAll("'[^']*+'", "")).find()
+                            || subject.definition().contains("\n/*!50100 PARTITION BY"));
+        }
+        try {
+            if (subject.dialect() instanceof PostgresDialect) {
+                String parts =
+                        index.parts().stream()
+                                .map(
+                                        part ->
+                                                '('
+                                                        + part.replaceFirst(
+                                                                "(?i)\\s+(asc|desc)$", "")
+                                                        + ") IS NULL")
+                                .collect(Collectors.joining(" AND "));
+                return subject.catalog().leaves().isEmpty()
+                        || !isImmutable("CAST(ctid AS text) IS NULL")
+                        || (isImmutable(parts) && isImmutable(index.predicate()));
+            }
+            // The copy belongs to the connection, and has the name that a condition may contain.
+            String copy =
+                    "CREATE TABLE temp.%s AS SELECT * FROM %s WHERE 1 = 0"
+                            .formatted(subject.alias(), subject.table());
+            return !subject.readOnly(
+                            List.of(copy, index.create("temp.nextval_trial", subject.alias())),
+                            "SELECT 1")
+                    .isEmpty();
+        } catch (SQLException e) {
+            if (Database.isOfServer(e)) {
+                throw e;
+            }
+            return false;
+        }
+    }
+
+    /**
+     * PostgreSQL's planner sees through a contradiction only if all its functions are immutable,
+     * which is also the rule for an index. Unlike a temporary table, this writes nothing. A server
+     * that only speaks PostgreSQL's protocol may see through none.
+     */
+    private boolean isImmutable(String condition) throws SQLException {
+        Relation leaf = subject.catalog().leaves().get(0);
+        String plan =
+                "EXPLAIN SELECT 1 FROM ONLY %s AS %s WHERE %3$s IS NULL AND %3$s IS NOT NULL"
+                        .formatted(
+                                subject.sql(leaf),
+                                subject.alias(),
+                                "CASE WHEN " + condition + " THEN 1 END");
+        return (!leaf.equals(subject.catalog().relation())
+                        && !subject.session().accepts(plan)) // no privilege
+                || subject.readOnly(List.of("SET LOCAL constraint_exclusion = on"), plan).stream()
+                        .anyMatch(line -> line.get(0).contains("One-Time Filter: false"));
     }
 
     private void checkChildren() throws SQLException {
@@ -81,13 +162,45 @@ record Surroundings(Subject subject, Migration migration, Findings findings) {
                                 .formatted(field.name()));
             }
         }
-        if (!subject.session()
-                .rows("SELECT 1 FROM DUAL WHERE @@log_bin AND @@global.binlog_format = 'STATEMENT'")
-                .isEmpty()) {
+        Session session = subject.session();
+        if (session.holds("@@log_bin AND @@global.binlog_format = 'STATEMENT'")) {
             (subject.guard() == null ? findings.harms : findings.doubts)
                     .add(
                             "with binlog_format = STATEMENT, a replica would compute other keys for the rows. Set binlog_format to ROW or MIXED");
         }
+
+        if (migration.hasUniqueCheck()
+                && session.holds("@@log_bin AND @@global.binlog_format = 'MIXED'")) {
+            (migration.hadUniqueCheck() ? findings.notes : findings.harms)
+                    .add(
+                            "with binlog_format = MIXED, the trigger that keeps the numbers unique locks other invoices, and can deadlock with the application. Add --strict-guard, which needs no such trigger, or set binlog_format to ROW");
+        }
+        List<String> statements =
+                migration.all().stream().flatMap(step -> step.statements().stream()).toList();
+        if (statements.stream().anyMatch(sql -> !sql.startsWith("UPDATE"))
+                && session.rows("SHOW GLOBAL VARIABLES LIKE 'wsrep_on'")
+                        .contains(List.of("wsrep_on", "ON"))) {
+            findings.add(
+                    findings.harms,
+                    "Galera aborts the table's open transactions at each step, and stops all writes of the cluster while it builds an index. Choose a maintenance window",
+                    accepted.downtime(),
+                    "--accept-downtime");
+        }
+        if (statements.stream().anyMatch(sql -> sql.startsWith("ALTER")) && !isOnline()) {
+            findings.harms.add(
+                    "this table cannot be changed beside its writers. It must be an InnoDB table without a FULLTEXT index or system versioning. In a maintenance window, run the migration yourself without its ALGORITHM and LOCK clauses, and then this command again");
+        }
+    }
+
+    private boolean isOnline() throws SQLException {
+        String definition = subject.definition();
+        boolean refusesColumn =
+                definition.contains("\n  FULLTEXT KEY ")
+                        || (definition.contains(" WITH SYSTEM VERSIONING")
+                                && subject.session()
+                                        .holds("@@system_versioning_alter_history = 'ERROR'"));
+        return !Pattern.compile("\n\\).* ENGINE=(?!InnoDB)").matcher(definition).find()
+                && (subject.hasKeyColumn() || !refusesColumn);
     }
 
     private String list(String query) throws SQLException {

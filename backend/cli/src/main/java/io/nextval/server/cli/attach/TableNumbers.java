@@ -32,7 +32,8 @@ final class TableNumbers implements Iterable<TableNumbers.Item>, AutoCloseable {
             Comparator.comparing(Item::series)
                     .thenComparingInt(Item::period)
                     .thenComparing(Item::isRow)
-                    .thenComparingLong(Item::rank);
+                    .thenComparingLong(Item::rank)
+                    .thenComparing(Item::isOutside);
 
     private static final Codec<Item> CODEC =
             new Codec<>() {
@@ -44,7 +45,7 @@ final class TableNumbers implements Iterable<TableNumbers.Item>, AutoCloseable {
                     Codec.writeText(out, item.id);
                     Codec.writeText(out, item.text);
                     Codec.writeText(out, item.key);
-                    out.putInt(item.table);
+                    out.putInt(item.table).put((byte) (item.isOutside ? 1 : 0));
                 }
 
                 @Override
@@ -59,7 +60,8 @@ final class TableNumbers implements Iterable<TableNumbers.Item>, AutoCloseable {
                             Codec.readText(in),
                             Codec.readText(in),
                             Codec.readText(in),
-                            in.getInt());
+                            in.getInt(),
+                            in.get() == 1);
                 }
             };
 
@@ -77,6 +79,7 @@ final class TableNumbers implements Iterable<TableNumbers.Item>, AutoCloseable {
      * @param day a date in the row's period
      * @param key the row's UUID; empty if it has none
      * @param table the index of its table
+     * @param isOutside whether {@code where} leaves the row out
      */
     record Item(
             String series,
@@ -88,7 +91,8 @@ final class TableNumbers implements Iterable<TableNumbers.Item>, AutoCloseable {
             String id,
             String text,
             String key,
-            int table) {
+            int table,
+            boolean isOutside) {
         Position position() {
             return new Position(series, period, rank, forgotten);
         }
@@ -107,9 +111,10 @@ final class TableNumbers implements Iterable<TableNumbers.Item>, AutoCloseable {
         boolean isText = table.shape().storesText();
         NumberedRows.forEach(
                 table,
+                table.description().scope(),
                 row -> {
                     String text = requireNonNullElse(row.number(), "");
-                    Item item = item(row, text, isText);
+                    Item item = item(row, text, isText, false);
                     if (item != null) {
                         counts.fitting++;
                         greatest = Math.max(greatest, item.rank);
@@ -135,6 +140,23 @@ final class TableNumbers implements Iterable<TableNumbers.Item>, AutoCloseable {
                 });
     }
 
+    /** Adds the rows of the last table that are outside its description, and fit the format. */
+    void readOutside(SqlTable table) throws SQLException {
+        NumberedRows.forEachOutside(
+                table,
+                row -> {
+                    Item item =
+                            item(
+                                    row,
+                                    requireNonNullElse(row.number(), ""),
+                                    table.shape().storesText(),
+                                    true);
+                    if (item != null) {
+                        items.add(item);
+                    }
+                });
+    }
+
     private boolean isDatedIn(Document row, Item item) {
         LocalDate date = row.date();
         return date == null
@@ -144,7 +166,7 @@ final class TableNumbers implements Iterable<TableNumbers.Item>, AutoCloseable {
     }
 
     /** The period in a text counts, even if the row has another date. */
-    private @Nullable Item item(Document row, String text, boolean isText) {
+    private @Nullable Item item(Document row, String text, boolean isText, boolean isOutside) {
         int stated =
                 row.date() != null && Days.isValid(Days.of(row.date()))
                         ? Days.of(row.date())
@@ -183,7 +205,8 @@ final class TableNumbers implements Iterable<TableNumbers.Item>, AutoCloseable {
                 row.id().toString(),
                 text,
                 Objects.toString(row.key(), ""),
-                tables.size() - 1);
+                tables.size() - 1,
+                isOutside);
     }
 
     void add(Position counter) {
@@ -198,7 +221,8 @@ final class TableNumbers implements Iterable<TableNumbers.Item>, AutoCloseable {
                         "",
                         "",
                         "",
-                        0));
+                        0,
+                        false));
     }
 
     RowCounts counts(int table) {

@@ -1,6 +1,5 @@
 package io.nextval.server.cli.attach;
 
-import io.nextval.numbering.Document;
 import io.nextval.numbering.sql.SqlTable;
 import io.nextval.numbering.sql.catalog.Guard;
 import io.nextval.numbering.sql.catalog.TakeoverRecord;
@@ -16,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -28,9 +28,6 @@ import java.util.stream.Stream;
  * a row that Nextval has numbered.
  */
 final class TablePlan {
-    /** How many rows outside {@code where} are looked up in the cluster. */
-    private static final int OUTSIDE_ROWS = 50;
-
     private final Request request;
     private final Request.Table files;
     private final Subject subject;
@@ -43,7 +40,11 @@ final class TablePlan {
     private final boolean isTakenOver;
     private final boolean isStrict;
     private final boolean beginsSwitch;
+    private final boolean wasStrict;
     private final Migration migration;
+
+    private final List<String> states = new ArrayList<>();
+    private final List<String> summary = new ArrayList<>();
 
     TablePlan(
             Request request,
@@ -65,8 +66,7 @@ final class TablePlan {
                 request.switches()
                         || counts.hasInferredKeys
                         || (sequence.exists() && KeySwitch.hasOpenNumber(subject, counters));
-        boolean wasStrict =
-                new OwnTriggers(subject, new Names(subject), isInferred).has(Guard.Role.STRICT);
+        wasStrict = new OwnTriggers(subject, new Names(subject), isInferred).has(Guard.Role.STRICT);
         isStrict = Objects.requireNonNullElse(request.isStrict(), wasStrict);
         isTakenOver =
                 !request.takesOverAgain()
@@ -78,7 +78,7 @@ final class TablePlan {
         migration =
                 beginsSwitch
                         ? KeySwitch.firstStep(subject)
-                        : Migration.of(subject, aim(counts), findings);
+                        : Migration.of(subject, aim(counts), request.accepted(), findings);
     }
 
     /** A table that was numbered before it had a record gets one only with the strict guard. */
@@ -128,7 +128,7 @@ final class TablePlan {
 
     /** Whether the application's own counter may go on while the steps run. */
     boolean takesTime() {
-        return !isTakenOver && !isInferred && !migration.rehearsed().isEmpty();
+        return !isTakenOver && !isInferred && !migration.effective().isEmpty();
     }
 
     private boolean isGuardedWithKey() {
@@ -138,38 +138,61 @@ final class TablePlan {
     /** Says how a row loses a wrong number, so that the numbering gives it a new one. */
     String renumbering() {
         String key = subject.keySql();
-        return "Run this as a correction (docs/reference/attach.md#correct-a-numbered-row): UPDATE %s SET %s = %s%s WHERE %s = ID"
+        return "%s: UPDATE %s SET %s = %s%s WHERE %s = ID"
                 .formatted(
+                        subject.guard() == null
+                                ? "Run this"
+                                : "Run this as a correction (docs/reference/attach.md#correct-a-numbered-row)",
                         subject.table(),
                         subject.columns().number(),
                         subject.blank(),
-                        key.equals(subject.columns().id())
+                        key.equals(subject.columns().id()) || !subject.hasKeyColumn()
                                 ? ""
                                 : ", " + key + " = " + subject.newKey(),
                         subject.columns().id());
     }
 
-    /** Reports the rows whose numbers the cluster has drawn for other documents. */
+    /**
+     * Reports the rows whose numbers the cluster has drawn under another key. Either two documents
+     * have the number, or the row has lost its key, and its number is right.
+     */
     void reportIssuedElsewhere(RowCounts now) {
-        List<String> faults =
+        String what = "rows that lack the key for which Nextval has issued their numbers";
+        String lostKeys =
+                "If the key column was dropped or rewritten, their numbers are right, and they only need their keys back; see docs/reference/attach.md#lost-keys";
+        boolean wasNumbered =
+                isTakenOver
+                        || subject.takeover() != null
+                        || (subject.guard() != null
+                                && subject.catalog().field(subject.guard().key()) == null);
+        boolean isAccepted = request.accepted().oldNumbers();
+        for (String fault :
                 now.issuedElsewhere.report(
-                        "old numbers that Nextval has issued for other documents",
-                        "Give each of these rows a new number. " + renumbering());
-        // After the takeover, a row may also have got another key since it was numbered.
-        boolean isKnown =
-                isTakenOver && (subject.takeover() == null || request.acceptsOldNumbers());
-        (isKnown ? findings.notes : findings.doubts).addAll(faults);
+                        what,
+                        wasNumbered
+                                ? lostKeys
+                                : lostKeys
+                                        + ". Only a row whose number another document has needs a new one. "
+                                        + renumbering())) {
+            if (isTakenOver && (subject.takeover() == null || isAccepted)) {
+                findings.notes.add(fault);
+            } else {
+                findings.doubts.add(
+                        isAccepted
+                                ? fault
+                                : fault + ". To attach the table first, add --accept-old-numbers");
+            }
+        }
     }
 
     /**
-     * Prints the plan and rehearses it.
+     * Prints the plan, and judges it. It only reads.
      *
-     * @param numbers unused ranks
-     * @return whether everything could be tried
+     * @param unused the rank of a number that no row has
      */
-    boolean inspect(List<Long> numbers) throws IOException, SQLException, InterruptedException {
+    void inspect(long unused) throws IOException, SQLException {
         noteLimits();
-        report.section("Rows without a number", States.of(subject, findings));
+        states.addAll(States.of(subject, request.accepted().oldNumbers(), findings));
         String script = migration.script(migration.steps());
         report.section(
                 "Migration",
@@ -185,52 +208,78 @@ final class TablePlan {
         report.section(
                 "Takeover, which only --apply runs", migration.script(takeover).lines().toList());
 
-        new Surroundings(subject, migration, findings).check();
-        checkRowsOutside();
-        if (migration.rehearsed().isEmpty() || beginsSwitch || !findings.harms.isEmpty()) {
-            return true;
+        new Surroundings(subject, migration, request.accepted(), findings).check();
+        SharedRows shared = new SharedRows(subject, counters, findings);
+        shared.checkOtherSequences(request.takesOverAgain());
+        if (isGuardedWithKey()
+                && migration.changesGuard()
+                && subject.hasScope()
+                && sequence.exists()) {
+            shared.checkRowsOutside();
         }
-        boolean isText = subject.description().shape().storesText();
-        Rehearsal rehearsal = new Rehearsal(subject, migration, request, findings);
-        rehearsal.run(
-                aim(counts), numbers.stream().map(rank -> counters.text(rank, isText)).toList());
-        report.section("Rehearsal", rehearsal.lines());
-        return rehearsal.isComplete();
+        Privileges privileges = new Privileges(subject);
+        privileges.check(migration.effective(), request.applies(), findings);
+        boolean isAttached =
+                isInferred
+                        || (subject.guard() != null
+                                && (subject.takeover() != null || counts.hasDrawn));
+        Set<String> judged =
+                new Constraints(subject)
+                        .check(counters, unused, isAttached, request.accepted(), findings);
+        summary.add(
+                "Checked: %s old numbers against the format and the counters."
+                        .formatted(counts.record().oldRows()));
+        summary.add(
+                "Checked: the constraints and indexes on %s%s: %s."
+                        .formatted(
+                                subject.columns().number(),
+                                isAttached ? " alone" : "",
+                                judged.isEmpty() ? "none" : String.join(", ", judged)));
+        checkTriggers(privileges.showTriggers(), isAttached);
+        summary.add(
+                "Not checked: the application's own statements. Run its tests on an attached staging copy.");
     }
 
-    /** A second description with the same sequence would take the guard of the first. */
-    private void checkRowsOutside() throws SQLException {
-        if (!isGuardedWithKey()
-                || !migration.changesGuard()
-                || !subject.hasScope()
-                || !sequence.exists()) {
+    private void checkTriggers(boolean areVisible, boolean isAttached) throws SQLException {
+        boolean isAccepted = request.accepted().triggers();
+        if (!areVisible) {
+            String hidden = "the triggers, which only a user with the TRIGGER privilege can see";
+            summary.add("Not checked: " + hidden + '.');
+            findings.add(
+                    findings.doubts,
+                    "the command cannot check "
+                            + hidden
+                            + ". Grant that privilege, or check them yourself",
+                    isAccepted,
+                    "--accept-triggers");
             return;
         }
-        String remedy =
-                "A table has one description for each sequence, so join the conditions of two with OR";
-        SqlTable rows = subject.keyedRows();
-        String sql =
-                "SELECT %s FROM %s WHERE %s AND NOT (%s) AND CASE WHEN %s THEN 1 ELSE 0 END = 0 ORDER BY %s DESC LIMIT %s"
-                        .formatted(
-                                rows.queries().columns(false),
-                                subject.table(),
-                                rows.description().hasNumber(),
-                                subject.dialect().lacksKey(subject.key(), subject.keySql()),
-                                rows.description().scope(),
-                                subject.columns().id(),
-                                OUTSIDE_ROWS);
-        for (Document row :
-                rows.queries().select(subject.session().connection(), sql, List.of(), 0)) {
-            if (row.key() != null && counters.hasDrawnFor(row.key())) {
-                findings.harms.add(
-                        "the sequence has numbered rows that where leaves out, such as id %s, and they would lose their guard. %s"
-                                .formatted(row.id(), remedy));
-                return;
+        ApplicationTriggers triggers = new ApplicationTriggers(subject);
+        if (triggers.isEmpty()) {
+            summary.add("Checked: the table has no trigger of the application.");
+            return;
+        }
+        Set<String> others =
+                triggers.check(isAttached, isStrict && !wasStrict, isAccepted, findings);
+        if (!others.isEmpty()) {
+            summary.add("Not checked: what these triggers do: " + String.join(", ", others) + '.');
+        }
+        for (Step step : migration.steps()) {
+            if (step instanceof Step.Keys keys) {
+                String rows = subject.hasKeyColumn() ? keys.condition() : keys.rows();
+                Object count =
+                        subject.session()
+                                .values(
+                                        "SELECT count(*) FROM "
+                                                + subject.table()
+                                                + " WHERE "
+                                                + rows)
+                                .get(0);
+                findings.notes.add(
+                        "giving keys to %s rows runs the table's UPDATE triggers for each of them, and so does storing each number. The triggers must allow that for a final row, in a session without the application's settings"
+                                .formatted(count));
             }
         }
-        findings.notes.add(
-                "the new guard replaces the sequence's earlier one, and protects only the rows of where. "
-                        + remedy);
     }
 
     private void noteLimits() {
@@ -256,25 +305,19 @@ final class TablePlan {
                                                 + " only if an UPDATE of this table causes it. It cannot keep the value when NULL is written, or see a change in another table"));
     }
 
-    /** Prints the checks that the numbering makes, for the table as it is. */
-    void showChecks() throws SQLException {
-        boolean isComplete = migration.steps().isEmpty();
-        List<String> warnings = warnings(subject.hasKeyColumn());
-        report.section(
-                "Checks of the table as it is",
-                warnings.stream()
-                        .map(
-                                each ->
-                                        isComplete
-                                                ? each
-                                                : each.replace(
-                                                        ". Run nextval attach",
-                                                        ". The migration above corrects that"))
-                        .toList());
-        // The migration remedies only the warnings that name this command.
-        warnings.stream()
-                .filter(each -> isComplete || !each.contains("nextval attach"))
-                .forEach(findings.doubts::add);
+    /** Makes the checks of the numbering, for the table as it is. */
+    void checkTable() throws SQLException {
+        boolean isComplete = migration.effective().isEmpty();
+        List<String> corrected = new ArrayList<>();
+        for (String warning : warnings(subject.hasKeyColumn())) {
+            // The migration remedies only the warnings that name this command.
+            if (isComplete || !warning.contains("nextval attach")) {
+                findings.doubts.add(warning);
+            } else if (!request.applies()) {
+                corrected.add(warning.replaceFirst("\\. Run nextval attach$", ""));
+            }
+        }
+        report.section("What the migration corrects", corrected);
     }
 
     void migrate() throws SQLException, InterruptedException {
@@ -299,8 +342,7 @@ final class TablePlan {
                 migrator.execute(step);
             } catch (SQLException e) {
                 // A user who has left the migration to the table's owner may create no trigger.
-                boolean isDenied =
-                        Stage.isDenied(subject, e) || e.getErrorCode() == Stage.NEEDS_SUPER;
+                boolean isDenied = Privileges.isDenied(subject, e);
                 (isDenied && subject.takeover() == null ? findings.notes : findings.doubts)
                         .add(
                                 "the takeover is not recorded in the table, so the audit cannot tell every old number from one that the application gives later: %s. Run the command again as the table's owner"
@@ -338,7 +380,14 @@ final class TablePlan {
                         subject.session(),
                         Subject.withKey(subject.described(), withKey ? subject.keySql() : null));
         rows.useZone(sequence.zone());
-        return rows.warnings();
+        // The user has accepted a table that cannot have this index, by making its guard strict.
+        return rows.warnings().stream()
+                .filter(
+                        each ->
+                                !(isStrict
+                                        && migration.lacksUniqueIndex()
+                                        && each.contains("unique constraint")))
+                .toList();
     }
 
     /** Prints the table file, and what comes next or undoes the run. */
@@ -371,6 +420,11 @@ final class TablePlan {
         String advice =
                 "-- First stop the numbering, once nextval number --once has nothing left to do.\n-- The numbers and the keys stay in their rows, and the sequence stays in the cluster.\n";
         report.section("The way back", (advice + migration.wayBack()).lines().toList());
+    }
+
+    void summarize() {
+        report.section("Rows without a number", states);
+        report.section("Summary", summary);
     }
 
     private static void write(@Nullable Path file, String text) throws IOException {

@@ -1,5 +1,6 @@
 package io.nextval.server.cli.attach;
 
+import io.nextval.numbering.sql.catalog.IndexRules;
 import io.nextval.numbering.sql.catalog.TableCatalog.Field;
 import io.nextval.numbering.sql.catalog.TableCatalog.Index;
 import io.nextval.numbering.sql.columns.TableDescription;
@@ -13,6 +14,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -21,7 +23,7 @@ import java.util.Set;
  * Defines the unique index of a table's numbers. A formatted text identifies a document within its
  * series, and a bare number only within its series and its period. One thread.
  */
-record UniqueNumbers(Subject subject, Numbering numbering, Findings findings) {
+record UniqueNumbers(Subject subject, Numbering numbering, boolean isStrict, Findings findings) {
     /** Each old duplicate is a term of the index's condition. */
     private static final int DUPLICATES_MAX = 200;
 
@@ -39,10 +41,26 @@ record UniqueNumbers(Subject subject, Numbering numbering, Findings findings) {
         return isBare() && numbering.per() != Per.NONE;
     }
 
+    /** A strict guard leaves the numbers to the numbering, which gives none twice. */
+    private void reportNoIndex(String finding) {
+        findings.add(findings.doubts, finding, isStrict, "--strict-guard");
+    }
+
+    /** Whether an index may cover two counters. The command replaces its own indexes itself. */
+    private boolean spansCounters(Index index) {
+        return index.predicate().isEmpty()
+                || (!index.name().startsWith("nextval_")
+                        && Collections.disjoint(
+                                subject.catalog().mentioned(index.predicate()),
+                                subject.counterFields())
+                        && !new IndexRules(subject.catalog(), subject.description())
+                                .isOfOtherScope(index));
+    }
+
     /** Whether a unique index refuses numbers that the sequence gives. */
     boolean isTooStrict(Index index) {
         return (series() != null || needsPeriod())
-                && index.predicate().isEmpty()
+                && spansCounters(index)
                 && index.parts().stream()
                         .map(subject.catalog()::field)
                         .allMatch(
@@ -65,7 +83,7 @@ record UniqueNumbers(Subject subject, Numbering numbering, Findings findings) {
         if ((series != null && hasSubquery(series))
                 || hasSubquery(columns.where())
                 || (needsPeriod() && date == null)) {
-            findings.doubts.add(
+            reportNoIndex(
                     "no unique index can protect the numbers, because it cannot compute the series, the period or where from a row. Store them in columns of the table, or use a FORMAT that shows series and period");
             return null;
         }
@@ -104,8 +122,11 @@ record UniqueNumbers(Subject subject, Numbering numbering, Findings findings) {
         return sql.matches("(?is).*\\(\\s*select\\b.*");
     }
 
-    /** Leaves out the numbers that several rows already have, as the database compares them. */
-    IndexDefinition withoutOldDuplicates(IndexDefinition index) throws SQLException {
+    /**
+     * Leaves out the numbers that several rows already have, as the database compares them. Returns
+     * null if they are too many.
+     */
+    @Nullable IndexDefinition withoutOldDuplicates(IndexDefinition index) throws SQLException {
         List<String> compared =
                 index.isPlain() ? index.parts() : subject.dialect().compared(index.parts());
         List<String> values = new ArrayList<>(List.of(subject.columns().number()));
@@ -137,10 +158,10 @@ record UniqueNumbers(Subject subject, Numbering numbering, Findings findings) {
             }
         }
         if (terms.size() > DUPLICATES_MAX) {
-            findings.doubts.add(
+            reportNoIndex(
                     "more than %s numbers are on several rows, so the unique index cannot be built. Correct them, or check series-column, where and the sequence's period"
                             .formatted(DUPLICATES_MAX));
-            return index;
+            return null;
         } else if (!terms.isEmpty()) {
             findings.notes.add(
                     "numbers that the unique index leaves out, because several rows have them: "

@@ -3,8 +3,8 @@
  *
  * <p>{@link io.nextval.server.cli.attach.Attachment} runs the command. It derives a migration from
  * the difference between the table's catalog and its description, and the positions of the counters
- * from the tables' rows, so a repeated run does what is still missing. It changes nothing until a
- * {@code Rehearsal} of each table has shown no harm.
+ * from the tables' rows, so a repeated run does what is still missing. Its inspection only reads,
+ * and a finding stops it before the first change.
  */
 @NullMarked
 package io.nextval.server.cli.attach;

@@ -124,8 +124,11 @@ public final class Audit implements Closeable {
     /**
      * Builds the report, which is valid until this object is closed. Without sources, it compares
      * nothing.
+     *
+     * @param acceptsOutside whether the rows outside {@code where} have numbers of their own
      */
-    public AuditReport run(DocumentSources.Given given, KeyOptions keyOptions)
+    public AuditReport run(
+            DocumentSources.Given given, KeyOptions keyOptions, boolean acceptsOutside)
             throws SQLException, IOException {
         long beganMillis = now().toEpochMilli();
         SourceProofs proofs = new SourceProofs();
@@ -183,6 +186,9 @@ public final class Audit implements Closeable {
         }
         old.endCounter();
         tableRows.addUnreadable(report);
+        if (!acceptsOutside) {
+            tableRows.addRepeatedOutside(cluster, definition, scope, report);
+        }
         keys.addUnchecked(report);
         if (!sources.isEmpty()) {
             comparison.describe(

@@ -140,10 +140,11 @@ final class IdDatabase {
             throws SQLException {
         connection.setAutoCommit(false);
         try (Statement statement = connection.createStatement()) {
-            if (!mayLag) {
-                PrimaryCheck.requireAllRows(connection);
-            }
             DatabaseMetaData database = connection.getMetaData();
+            if (!mayLag) {
+                PrimaryCheck.requireAllRows(
+                        connection, "SELECT 1 FROM " + column.name().table(database));
+            }
             // Without the alias, SQLite reads an unknown name in quotes as a text.
             return query.run(
                     statement,

@@ -1,8 +1,11 @@
 package io.nextval.server.cli.tables;
 
+import org.jspecify.annotations.Nullable;
+
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Savepoint;
 import java.sql.Statement;
 
 /**
@@ -13,32 +16,101 @@ public final class PrimaryCheck {
     private static final int MYSQL_ACCESS_DENIED = 1227;
     private static final int MYSQL_SYNTAX_ERROR = 1064;
 
+    /**
+     * Whether the transaction has used a table with row-level security, and its policies show all
+     * rows of each. A view reads as its owner, whose policies may be others.
+     */
+    private static final String OPEN_POLICIES =
+            """
+            WITH used AS (SELECT c.oid, relkind, row_security_active(c.oid) AS is_secured FROM pg_locks JOIN pg_class c ON c.oid = relation \
+            WHERE pid = pg_backend_pid() AND relnamespace <> to_regnamespace('pg_catalog')), \
+            policies AS (SELECT polrelid, polpermissive, pg_get_expr(polqual, polrelid) = 'true' AS is_open FROM pg_policy WHERE polcmd IN ('r', '*') \
+            AND EXISTS (SELECT 1 FROM unnest(polroles) r WHERE CASE r WHEN 0 THEN true ELSE pg_has_role(r, 'USAGE') END)) \
+            SELECT 1 FROM used HAVING bool_or(is_secured) AND bool_and(relkind <> 'v' AND (NOT is_secured \
+            OR (EXISTS (SELECT 1 FROM policies WHERE polrelid = used.oid AND polpermissive AND is_open) \
+            AND NOT EXISTS (SELECT 1 FROM policies WHERE polrelid = used.oid AND NOT polpermissive AND NOT is_open))))""";
+
     private PrimaryCheck() {}
 
     /**
-     * Call it in the transaction of the queries, so that a proxy sends all to the same server. A
-     * query that row-level security would filter then fails.
+     * Call it in the transaction of the query, so that a proxy sends both to the same server. The
+     * query then fails if row-level security may filter it.
      *
      * @throws SQLException with the remedy if the server is a replica
      */
-    public static void requireAllRows(Connection connection) throws SQLException {
+    public static void requireAllRows(Connection connection, String query) throws SQLException {
         String product = connection.getMetaData().getDatabaseProductName();
         try (Statement statement = connection.createStatement()) {
             if (product.equals("PostgreSQL")) {
                 if (hasRow(statement, "SELECT 1 WHERE pg_catalog.pg_is_in_recovery()")) {
                     throw replica("a standby");
+                } else if (!hasOpenPolicies(statement, query)) {
+                    statement.execute("SET LOCAL row_security = off");
                 }
-                statement.execute("SET LOCAL row_security = off");
             } else if (product.equals("MySQL") || product.equals("MariaDB")) {
-                if (hasRow(
-                        statement,
-                        "SELECT 1 FROM DUAL WHERE @@global.read_only NOT IN ('0', 'OFF')")) {
-                    throw replica("read-only, as a replica is");
-                } else if (replicates(statement)) {
-                    throw replica("a replica");
+                String evidence = mySqlReplica(connection);
+                if (evidence != null) {
+                    throw replica(evidence);
                 }
             }
         }
+    }
+
+    /** EXPLAIN locks the tables of a query, and so shows which they are. */
+    private static boolean hasOpenPolicies(Statement statement, String query) throws SQLException {
+        Connection connection = statement.getConnection();
+        Savepoint before = connection.setSavepoint();
+        try {
+            return hasRow(statement, "EXPLAIN " + query) && hasRow(statement, OPEN_POLICIES);
+        } catch (SQLException e) {
+            connection.rollback(before); // the query itself reports its error
+            return false;
+        }
+    }
+
+    /**
+     * Says why a MySQL or MariaDB server may be a replica; null if nothing suggests that. A primary
+     * can be read-only, and one of two sources is writable and has caught up with the other.
+     */
+    public static @Nullable String mySqlReplica(Connection connection) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            boolean isReadOnly =
+                    hasRow(
+                            statement,
+                            "SELECT 1 FROM DUAL WHERE @@global.read_only NOT IN ('0', 'OFF')");
+            if (isReadOnly
+                    && hasRow(
+                            statement,
+                            "SHOW VARIABLES WHERE variable_name = 'group_replication_group_name' AND value <> ''")) {
+                return "a read-only member of a replication group";
+            }
+            try (ResultSet source = statement.executeQuery("SHOW REPLICA STATUS")) {
+                while (source.next()) {
+                    if (isReadOnly || !hasCaughtUp(source)) {
+                        return "a replica";
+                    }
+                }
+                return null;
+            } catch (SQLException e) { // most users may not ask this, and old servers cannot tell
+                if (e.getErrorCode() != MYSQL_ACCESS_DENIED
+                        && e.getErrorCode() != MYSQL_SYNTAX_ERROR) {
+                    throw e;
+                }
+                return isReadOnly
+                        ? "read-only, as a replica is, and this user lacks the privilege for SHOW REPLICA STATUS that could rule that out"
+                        : null;
+            }
+        }
+    }
+
+    /** The delay is NULL while the replication is stopped. */
+    private static boolean hasCaughtUp(ResultSet source) throws SQLException {
+        for (int i = 1; i <= source.getMetaData().getColumnCount(); i++) {
+            if (source.getMetaData().getColumnLabel(i).startsWith("Seconds_Behind_")) {
+                return "0".equals(source.getString(i));
+            }
+        }
+        return false;
     }
 
     /** Returns the remedy to append to the message of an error; empty if it has none. */
@@ -46,18 +118,6 @@ public final class PrimaryCheck {
         return "42501".equals(e.getSQLState())
                 ? "; connect as a user who may read all its rows"
                 : "";
-    }
-
-    /** Most users may not ask this, and old servers lack the statement. */
-    private static boolean replicates(Statement statement) throws SQLException {
-        try {
-            return hasRow(statement, "SHOW REPLICA STATUS");
-        } catch (SQLException e) {
-            if (e.getErrorCode() != MYSQL_ACCESS_DENIED && e.getErrorCode() != MYSQL_SYNTAX_ERROR) {
-                throw e;
-            }
-            return false;
-        }
     }
 
     private static SQLException replica(String what) {

@@ -19,10 +19,16 @@ final class SettingValues {
     private static final String PLACEHOLDER = TableKey.PLACEHOLDER.key();
 
     private static final Pattern QUOTE_OR_COMMENT =
-            Pattern.compile("'[^']*+'|\"[^\"]*+\"|`[^`]*+`|\\s(#|--(?=\\s|$))");
+            Pattern.compile("'[^']*+'|\"[^\"]*+\"|`[^`]*+`|\\[[^]\\['\"]*+]|\\s(#|--(?=\\s|$))");
     private static final Pattern WRAPPED = Pattern.compile("'((?:[^']|'')++)'|\"([^\"]++)\"");
     private static final Pattern OPERATOR =
             Pattern.compile("(?i)[=<>()]|\\s(and|or|is|in|not|like|between)\\s");
+
+    /** Matches what a condition in double quotes has, and a name such as "Is In Book" has not. */
+    private static final Pattern CONDITION =
+            Pattern.compile(
+                    "[=<>]|^\\(|\\w\\(|\\s(AND|OR|and|or)\\s|(?i:\\s(is\\s++(not\\s++)?(null|true|false|distinct)\\b|in\\s*+\\(|i?like\\s++'|between\\s))");
+
     private static final Pattern TWO_WORDS =
             Pattern.compile(
                     "\\s*+\\p{L}++\\s++(?!(?i:and|or|is|in|not|like|between|asc|desc)\\b)\\p{L}.*");
@@ -66,9 +72,18 @@ final class SettingValues {
         return value.endsWith("\\") && !key.equals(PLACEHOLDER);
     }
 
+    /** Whether a value is SQL, which cannot end with a backslash as a path or a user's name can. */
+    static boolean isSql(String key) {
+        return CONDITIONS.contains(key)
+                || LISTS.contains(key)
+                || EXPRESSIONS.contains(key)
+                || NAMES.contains(key);
+    }
+
     /**
      * Whether a line that is no setting continues the value before it.
      *
+     * @param value the value's last line
      * @param looksLikeSetting whether it has the form {@code word = text}
      */
     static boolean continues(
@@ -95,7 +110,9 @@ final class SettingValues {
                     ? inner
                     : value;
         } else if (CONDITIONS.contains(key)) {
-            return OPERATOR.matcher(inner).find() ? inner : value;
+            return (isDouble ? CONDITION : OPERATOR).matcher(inner).find() ? inner : value;
+        } else if (key.equals("sequence") && inner.matches("public\\.\\w++")) {
+            return inner;
         } else if (key.equals("order-by")) {
             return !isDouble || inner.contains(",") ? inner : value;
         }

@@ -85,7 +85,7 @@ public record SettingsFile(String kind, String purpose, String example, List<Str
                     StartupException.EXIT_USAGE,
                     file + " has more than " + CHARS_MAX + " characters; " + purpose);
         }
-        List<Line> settings = new ArrayList<>();
+        List<Begun> settings = new ArrayList<>();
         List<String> lines = text.lines().toList();
         for (int number = 1; number <= lines.size(); number++) {
             String line = strip(lines.get(number - 1));
@@ -100,19 +100,21 @@ public record SettingsFile(String kind, String purpose, String example, List<Str
         return settings.stream().map(SettingsFile::completed).toList();
     }
 
+    /** A setting with the lines of its value so far. */
+    private record Begun(String place, String key, List<String> parts) {}
+
     /** Adds a setting, or continues the last one. */
-    private void add(String line, boolean isIndented, String place, List<Line> settings) {
+    private void add(String line, boolean isIndented, String place, List<Begun> settings) {
         int equals = line.indexOf('=');
         String name = equals < 0 ? "" : strip(line.substring(0, equals));
         boolean isSetting = KEY.matcher(name).matches();
-        Line last = settings.isEmpty() ? null : settings.get(settings.size() - 1);
-        boolean hasBackslash = last != null && SettingValues.hasBackslash(last.key(), last.value());
-        if (keys.contains(name) && !hasBackslash) {
-            settings.add(
-                    new Line(
-                            place,
-                            name,
-                            SettingValues.withoutComment(name, strip(line.substring(equals + 1)))));
+        Begun last = settings.isEmpty() ? null : settings.get(settings.size() - 1);
+        String end = last == null ? "" : last.parts.get(last.parts.size() - 1);
+        boolean hasBackslash = last != null && SettingValues.hasBackslash(last.key, end);
+        if (keys.contains(name)
+                && !(last != null && hasBackslash && SettingValues.isSql(last.key))) {
+            String value = SettingValues.withoutComment(name, strip(line.substring(equals + 1)));
+            settings.add(new Begun(place, name, new ArrayList<>(List.of(value))));
         } else if (keys.contains(name)) {
             throw refusal(
                     place,
@@ -122,20 +124,15 @@ public record SettingsFile(String kind, String purpose, String example, List<Str
         } else if (last != null
                 && (hasBackslash
                         || SettingValues.continues(
-                                last.key(), last.value(), line, isIndented, isSetting))) {
-            String begun =
-                    hasBackslash
-                            ? last.value().substring(0, last.value().length() - 1)
-                            : last.value() + " ";
+                                last.key, " " + end, line, isIndented, isSetting))) {
+            String begun = hasBackslash ? end.substring(0, end.length() - 1) : end + " ";
             // Only a URL goes on without a space.
-            String space =
-                    begun.endsWith(" ") || last.key().equals(TableKey.DATABASE.key()) ? "" : " ";
-            settings.set(
-                    settings.size() - 1,
-                    new Line(
-                            last.place(),
-                            last.key(),
-                            strip(begun + space + SettingValues.withoutComment(last.key(), line))));
+            boolean needsSpace =
+                    !begun.isEmpty()
+                            && !begun.endsWith(" ")
+                            && !last.key.equals(TableKey.DATABASE.key());
+            last.parts.set(last.parts.size() - 1, needsSpace ? begun + ' ' : begun);
+            last.parts.add(SettingValues.withoutComment(last.key, line));
         } else if (!isSetting) {
             throw refusal(
                     place,
@@ -152,13 +149,13 @@ public record SettingsFile(String kind, String purpose, String example, List<Str
         }
     }
 
-    private static Line completed(Line line) {
-        String value = SettingValues.unquoted(line.key(), line.value());
+    private static Line completed(Begun line) {
+        String value = SettingValues.unquoted(line.key(), strip(String.join("", line.parts)));
         if (value.isEmpty()) {
-            throw line.refusal(line.key() + " has no value; add one, or remove the line");
+            throw refusal(line.place, line.key() + " has no value; add one, or remove the line");
         } else if (line.key().equals(TableKey.DATABASE.key())
                 && PASSWORD_IN_URL.matcher(value).find()) {
-            throw line.refusal(NO_PASSWORD);
+            throw refusal(line.place, NO_PASSWORD);
         }
         return new Line(line.place(), line.key(), value);
     }

@@ -195,6 +195,12 @@ final class TableFileTest {
                     placeholder = \\                           | \\
                     when = "status = 'final'"                 | status = 'final'
                     when = "is final"                         | "is final"
+                    when = "Is In Book"                       | "Is In Book"
+                    when = "Paid And Sent"                    | "Paid And Sent"
+                    when = "paid AND sent"                    | paid AND sent
+                    when = "paid IS NOT NULL"                 | paid IS NOT NULL
+                    number-column = [Invoice #] # the text    | [Invoice #]
+                    sequence = "public.invoices"              | public.invoices
                     when = 'a' = kind AND state = 'b'         | 'a' = kind AND state = 'b'
                     when = paid IS NOT NULL # final rows only | paid IS NOT NULL
                     when = flags # 4 = 0                      | flags # 4 = 0
@@ -216,5 +222,17 @@ final class TableFileTest {
                 .hasMessageContainingAll("line 6: unknown key kind", "end it with a backslash");
         assertThatThrownBy(() -> table("when = a \\\n" + SHORTEST))
                 .hasMessageContainingAll("line 2", "remove the backslash");
+    }
+
+    @Test
+    void keepsTheFinalBackslashOfAValueThatIsNoSql() {
+        assertThat(table("database-user = shop\\\n" + SHORTEST).database().user())
+                .isEqualTo("shop\\");
+    }
+
+    @Test
+    void joinsAsManyContinuedLinesAsAFileCanHave() {
+        String text = SHORTEST + "order-by = a,\n" + "a,\n".repeat(20_000) + "a";
+        assertThat(table(text).columns().orderBy()).isEqualTo("a, ".repeat(20_001) + "a");
     }
 }

@@ -20,7 +20,7 @@ import java.util.List;
 public final class MySqlServers {
     private MySqlServers() {}
 
-    public static DB mariaDb(int port) throws ManagedProcessException {
+    public static DB mariaDb(int port, String... options) throws ManagedProcessException {
         DBConfigurationBuilder config = DBConfigurationBuilder.newBuilder().setPort(port);
         config.setDeletingTemporaryBaseAndDataDirsOnShutdown(true);
         if (System.getProperty("user.name", "").equals("root")) {
@@ -32,6 +32,7 @@ public final class MySqlServers {
                         "--debug-no-sync",
                         "--innodb-flush-log-at-trx-commit=0")
                 .forEach(config::addArg);
+        List.of(options).forEach(config::addArg);
         DB database = DB.newEmbeddedDB(config.build());
         database.start();
         return database;

@@ -119,7 +119,7 @@ public interface DocumentSource {
                 connection.setAutoCommit(false); // pgjdbc streams only within a transaction
                 try (Statement query = connection.createStatement()) {
                     if (needsAllRows) {
-                        PrimaryCheck.requireAllRows(connection);
+                        PrimaryCheck.requireAllRows(connection, reading.sql());
                     }
                     // MySQL's driver streams only with this value.
                     query.setFetchSize(

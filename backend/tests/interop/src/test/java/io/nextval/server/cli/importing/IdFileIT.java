@@ -277,10 +277,11 @@ final class IdFileIT {
             assertThat(reconcile(0, file + section(other, "order.id")))
                     .contains("continues after 151");
             execute(root, "SET GLOBAL read_only = ON");
-            assertThat(reconcile(2, file)).contains("is read-only, as a replica is");
-            execute(root, "SET GLOBAL read_only = OFF");
+            assertThat(reconcile(0, file)).contains("is already past");
             // Replication is only configured, and never started.
             execute(root, "CHANGE MASTER TO MASTER_HOST = '127.0.0.1', MASTER_PORT = " + port);
+            assertThat(reconcile(2, file)).contains("is a replica");
+            execute(root, "SET GLOBAL read_only = OFF");
             assertThat(reconcile(2, file)).contains("is a replica");
         } finally {
             server.stop();

@@ -230,8 +230,9 @@ abstract class AbstractAttachIT extends AttachFixture {
                         "id 4 has R 7",
                         "rows whose status is cancelled would get numbers: 1")
                 .containsPattern(
-                        "gets a number +1  status is cancelled\nstays a draft +2  status is draft")
-                .doesNotContain("FAILED");
+                        "gets a number +1  status is cancelled\nstays a draft +2  status is draft");
+        assertUnchanged(site);
+        site.apply(WHEN, YEARLY, "--accept-old-numbers");
         assertThat(site.takenOver()).containsExactly("acme|1|5");
         assertDuplicate(site, INSERT + "(8, 'acme', 'paid', '2026-01-02', 'INV-2026-5')");
         site.execute(INSERT + "(9, NULL, 'paid', '2026-01-02', 'INV-2026-9')");

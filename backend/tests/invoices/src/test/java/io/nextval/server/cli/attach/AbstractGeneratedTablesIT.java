@@ -9,16 +9,22 @@ import io.nextval.testkit.Size;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
+import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** With any table, {@code nextval attach --apply} either does no harm, or changes nothing. */
+/**
+ * With any table, the inspection only reads, and {@code --apply} does no harm or changes nothing.
+ */
 abstract class AbstractGeneratedTablesIT extends AttachFixture {
     private static final List<String> COLUMNS =
             List.of(
@@ -38,6 +44,9 @@ abstract class AbstractGeneratedTablesIT extends AttachFixture {
 
     /** A query for the definitions of all tables, columns, indexes and triggers. */
     abstract String catalog();
+
+    /** Queries for what no rollback undoes: the sequences, and the binary log if there is one. */
+    abstract List<String> positions();
 
     @TestFactory
     Stream<DynamicTest> attachesWithoutHarmOrChangesNothing() {
@@ -76,7 +85,18 @@ abstract class AbstractGeneratedTablesIT extends AttachFixture {
                         "SELECT id FROM invoice WHERE kind = 'invoice' AND (code IS NULL OR code = "
                                 + table.blank()
                                 + ")");
+        String inspection = inspectBesideTheApplication(site, table);
+        if (table.namesNumber()) {
+            assertThat(inspection).contains("names the column code");
+        }
+        if (table.locksRows()) {
+            assertThat(inspection).contains("Not checked: what these triggers do");
+            return false;
+        }
         List<String> options = new ArrayList<>(table.options());
+        if (table.namesNumber() && !table.isHostile()) {
+            options.add("--accept-triggers");
+        }
         options.addAll(List.of("--apply", "--write-table-file=" + site.file()));
 
         Site.Result result = site.attempt("attach", site.invoice(options.toArray(String[]::new)));
@@ -98,12 +118,62 @@ abstract class AbstractGeneratedTablesIT extends AttachFixture {
         return true;
     }
 
+    /** Returns the output. The writer fails if it has to wait for a lock. */
+    private String inspectBesideTheApplication(Site site, GeneratedTable table)
+            throws SQLException {
+        List<List<String>> before = state(site);
+        Site.Result result;
+        try (Connection reader = DriverManager.getConnection(site.database());
+                Connection writer = DriverManager.getConnection(site.database());
+                Statement reads = reader.createStatement();
+                Statement writes = writer.createStatement()) {
+            String noWait =
+                    isPostgres()
+                            ? "SET lock_timeout = 1"
+                            : "SET lock_wait_timeout = 0, innodb_lock_wait_timeout = 0";
+            reads.execute(noWait);
+            writes.execute(noWait);
+            reader.setAutoCommit(false);
+            writer.setAutoCommit(false);
+            CompletableFuture<Site.Result> inspection =
+                    CompletableFuture.supplyAsync(
+                            () ->
+                                    site.attempt(
+                                            "attach",
+                                            site.invoice(table.options().toArray(String[]::new))));
+            do {
+                reads.execute("SELECT * FROM invoice");
+                writes.execute("SELECT * FROM invoice FOR UPDATE");
+                writes.execute("UPDATE invoice SET note = 'edited' WHERE status = 'draft'");
+                writer.rollback();
+                reader.rollback();
+            } while (!inspection.isDone());
+            result = inspection.join();
+        }
+        assertThat(result.code())
+                .as(result.text())
+                .isBetween(0, table.isHostile() || table.namesNumber() ? 1 : 0);
+        assertThat(state(site)).isEqualTo(before);
+        assertUnchanged(site);
+        return result.text();
+    }
+
+    private List<List<String>> state(Site site) throws SQLException {
+        List<List<String>> all =
+                new ArrayList<>(List.of(site.rows(catalog()), invoices(site), otherTables(site)));
+        for (String query : positions()) {
+            all.add(site.rows(query));
+        }
+        return all;
+    }
+
     private static List<String> invoices(Site site) throws SQLException {
         return site.rows("SELECT " + String.join(", ", COLUMNS) + " FROM invoice ORDER BY id");
     }
 
     private static List<String> otherTables(Site site) throws SQLException {
-        return site.rows("SELECT changes, (SELECT count(*) FROM history) FROM customer");
+        return site.rows(
+                "SELECT changes, (SELECT count(*) FROM history), (SELECT count(*) FROM receipt) FROM customer");
     }
 
     private static void assertAnnounced(
@@ -115,7 +185,8 @@ abstract class AbstractGeneratedTablesIT extends AttachFixture {
             for (int i = 0; i < old.length; i++) {
                 if (!old[i].equals(now[i])) {
                     assertThat(due).contains(old[0]);
-                    assertThat(output).contains("will change the column " + COLUMNS.get(i));
+                    assertThat(COLUMNS.get(i)).isEqualTo("updated_at");
+                    assertThat(output).contains("runs the table's UPDATE triggers");
                 }
             }
         }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import java.sql.SQLException;
 
 /** What MySQL and MariaDB have in common. */
-abstract class AbstractMySqlAttachIT extends AbstractTakeoverIT {
+abstract class AbstractMySqlAttachIT extends AbstractFindingsIT {
     final int port = FreePorts.next();
 
     abstract String url(String database, String user);

@@ -69,9 +69,7 @@ abstract class AbstractTakeoverIT extends AbstractAttachIT {
         site.execute("CREATE UNIQUE INDEX only_one ON invoice (tenant, code)");
         site.insertOld("acme", 1);
         assertThat(site.run(1, "attach", site.invoice(YEARLY, "--apply", "--placeholder=''")))
-                .contains(
-                        "inserting two invoices that wait for their numbers fails",
-                        "leave out placeholder");
+                .contains("only_one can refuse a second row that waits", "leave out placeholder");
         assertUnchanged(site);
 
         site.apply(YEARLY);
@@ -165,7 +163,7 @@ abstract class AbstractTakeoverIT extends AbstractAttachIT {
                 INSERT
                         + "(1, 'acme', 'open', '2026-01-02', 'INV-2026-09'), (2, 'acme', 'open', '2026-01-02', 'INV-2026-10')");
         String padded = YEARLY.replace("{N}", "{N:2}");
-        site.run(1, "attach", site.invoice(YEARLY, "--apply", "--strict-guard"));
+        site.apply(YEARLY, "--strict-guard", "--accept-old-numbers");
         String refusal = site.run(2, "attach", site.invoice(padded, "--apply"));
         Sql.execute(
                 site.cluster(), printed(refusal, "instead run (.*), and add --take-over-again"));
@@ -231,8 +229,8 @@ abstract class AbstractTakeoverIT extends AbstractAttachIT {
         eu.insertOld("eu", 1, 2, 3);
         us.insertOld("us", 1, 2);
         eu.apply(YEARLY);
-        assertThat(us.apply()).doesNotContain("void");
-        eu.apply();
+        assertThat(us.apply("--accept-old-numbers")).doesNotContain("void");
+        eu.run(0, "attach", eu.option(), us.option(), "--apply");
         eu.audit(0, us);
     }
 
@@ -246,10 +244,18 @@ abstract class AbstractTakeoverIT extends AbstractAttachIT {
         eu.number();
         us.insertOld("acme", 2, 3);
 
+        assertThat(us.run(1, "attach", us.invoice("--apply"))).contains("Nothing was changed");
+        us.runScript(section(us.attempt("attach", us.invoice()).text(), "Migration"));
         String output =
-                us.run(1, "attach", us.invoice("--apply", "--write-table-file=" + us.file()));
+                us.run(
+                        1,
+                        "attach",
+                        us.invoice(
+                                "--apply",
+                                "--accept-old-numbers",
+                                "--write-table-file=" + us.file()));
         assertThat(output)
-                .contains("issued for other documents: 1 (series acme, 2026: id 1 has INV-2026-2)");
+                .contains("has issued their numbers: 1 (series acme, 2026: id 1 has INV-2026-2)");
         eu.audit(1, us);
         renumber(us, output, 1);
         us.number();

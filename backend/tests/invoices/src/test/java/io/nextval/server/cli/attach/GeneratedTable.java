@@ -10,9 +10,16 @@ import java.util.Random;
  *
  * @param blank what a row without a number has, as SQL
  * @param isHostile whether one of its parts may keep the numbering from working
+ * @param namesNumber whether a harmless trigger names the number's column
+ * @param locksRows whether a trigger refuses each UPDATE of some final rows
  */
 record GeneratedTable(
-        List<String> statements, List<String> options, String blank, boolean isHostile) {
+        List<String> statements,
+        List<String> options,
+        String blank,
+        boolean isHostile,
+        boolean namesNumber,
+        boolean locksRows) {
     static GeneratedTable of(Random random, boolean isPostgres) {
         return new Builder(random, isPostgres).build();
     }
@@ -31,6 +38,8 @@ record GeneratedTable(
         private final boolean isText;
         private final String blank;
         private boolean isHostile;
+        private boolean namesNumber;
+        private boolean locksRows;
         private int rows;
 
         Builder(Random random, boolean isPostgres) {
@@ -80,12 +89,14 @@ record GeneratedTable(
                 addRows(!isUnique || blank.equals("NULL"), !needsNumbers);
             }
             addTriggers();
-            return new GeneratedTable(statements, options, blank, isHostile);
+            return new GeneratedTable(
+                    statements, options, blank, isHostile, namesNumber, locksRows);
         }
 
         private void addTables() {
             statements.add("CREATE TABLE customer (id int PRIMARY KEY, changes int NOT NULL)");
             statements.add("INSERT INTO customer VALUES (1, 0)");
+            statements.add("CREATE TABLE receipt (id serial, invoice bigint)");
             String columns =
                     """
                     id bigint PRIMARY KEY, tenant varchar(20)%s, status varchar(20) NOT NULL DEFAULT 'draft', kind varchar(20) NOT NULL, \
@@ -163,7 +174,11 @@ record GeneratedTable(
             if (sometimes()) {
                 trigger("BEFORE UPDATE", set.formatted("updated_at", "now()"));
             }
+            if (random.nextBoolean()) {
+                trigger("AFTER INSERT", "INSERT INTO receipt (invoice) VALUES (NEW.id)");
+            }
             if (sometimes()) {
+                namesNumber = true;
                 trigger(
                         "AFTER " + oneOf("INSERT", "UPDATE"),
                         "INSERT INTO history (id, tenant, status, kind, issued_on, code, reference, total) VALUES (NEW.id, NEW.tenant, NEW.status, NEW.kind, NEW.issued_on, NEW.code, NEW.reference, NEW.total)");
@@ -182,6 +197,7 @@ record GeneratedTable(
                 trigger("AFTER " + oneOf("INSERT", "UPDATE"), "INSERT INTO history SELECT NEW.*");
             }
             if (rarely()) {
+                locksRows = true;
                 trigger(
                         "BEFORE UPDATE",
                         "IF OLD.status %s THEN %s; END IF"

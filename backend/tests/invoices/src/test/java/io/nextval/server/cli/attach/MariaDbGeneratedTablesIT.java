@@ -10,6 +10,7 @@ import org.junit.jupiter.api.condition.OS;
 
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.List;
 
 @EnabledOnOs(value = OS.LINUX, architectures = "amd64")
 @Tag("nightly")
@@ -18,7 +19,9 @@ final class MariaDbGeneratedTablesIT extends AbstractGeneratedTablesIT {
 
     @Override
     AutoCloseable startServer(Path in) throws Exception {
-        return MySqlServers.mariaDb(port)::stop;
+        return MySqlServers.mariaDb(
+                        port, "--log-bin=binlog", "--server-id=1", "--binlog-format=ROW")
+                ::stop;
     }
 
     @Override
@@ -38,5 +41,12 @@ final class MariaDbGeneratedTablesIT extends AbstractGeneratedTablesIT {
                 SELECT table_name, concat_ws(' ', column_name, column_default, extra) FROM information_schema.columns WHERE table_schema = DATABASE()
                 UNION SELECT table_name, index_name FROM information_schema.statistics WHERE table_schema = DATABASE()
                 UNION SELECT trigger_name, action_statement FROM information_schema.triggers WHERE trigger_schema = DATABASE() ORDER BY 1, 2""";
+    }
+
+    @Override
+    List<String> positions() {
+        return List.of(
+                "SHOW MASTER STATUS",
+                "SELECT table_name, auto_increment FROM information_schema.tables WHERE table_schema = DATABASE() ORDER BY 1");
     }
 }

@@ -80,10 +80,24 @@ final class MySqlAttachIT extends AbstractMySqlAttachIT {
         site.execute("CREATE USER reader@localhost", "GRANT SELECT ON invoice TO reader@localhost");
         Site reader =
                 new Site(site.name(), url("glance", "reader"), site.cluster(), site.directory());
-        assertThat(reader.run(0, "attach", reader.invoice(YEARLY)))
-                .contains("ADD COLUMN", "Not tried: the migration and the writes");
+        assertThat(reader.run(1, "attach", reader.invoice(YEARLY)))
+                .contains("ADD COLUMN", "Not checked: the triggers");
+        reader.run(0, "attach", reader.invoice(YEARLY, "--accept-triggers"));
         assertThat(reader.run(1, "attach", reader.invoice(YEARLY, "--apply")))
                 .contains("as the table's owner");
         assertUnchanged(site);
+    }
+
+    @Test
+    void readsThePrivilegesOfARoleAndOfAPattern() throws Exception {
+        Site site = site("role_shop");
+        site.execute(
+                "CREATE ROLE deploy",
+                "GRANT ALL ON `role\\_%`.* TO deploy",
+                "GRANT SUPER ON *.* TO deploy",
+                "CREATE USER deployer DEFAULT ROLE deploy");
+        new Site(site.name(), url("role_shop", "deployer"), site.cluster(), site.directory())
+                .apply(YEARLY);
+        site.audit(0);
     }
 }

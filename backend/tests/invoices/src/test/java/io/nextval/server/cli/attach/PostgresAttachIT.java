@@ -32,7 +32,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** {@code nextval attach} on PostgreSQL. */
 @SuppressWarnings("NullAway.Init")
-final class PostgresAttachIT extends AbstractTakeoverIT {
+final class PostgresAttachIT extends AbstractFindingsIT {
     private SharedPostgres postgres;
 
     @Override
@@ -241,7 +241,7 @@ final class PostgresAttachIT extends AbstractTakeoverIT {
                 .contains("row-level security");
         site.execute("ALTER TABLE invoice DISABLE ROW LEVEL SECURITY");
         assertThat(clerk.run(1, "attach", clerk.invoice(YEARLY, "--apply")))
-                .contains("must be owner");
+                .contains("as the table's owner");
         site.apply(YEARLY);
         site.execute("ALTER TABLE invoice ENABLE ROW LEVEL SECURITY");
         assertThat(clerk.run(0, "number", clerk.invoice("--dry-run")))

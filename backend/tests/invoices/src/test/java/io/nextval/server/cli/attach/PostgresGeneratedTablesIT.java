@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Tag;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.List;
 
 @Tag("sized")
 @SuppressWarnings("NullAway.Init")
@@ -38,5 +39,10 @@ final class PostgresGeneratedTablesIT extends AbstractGeneratedTablesIT {
                 UNION SELECT concat(pg_get_triggerdef(oid), tgenabled) FROM pg_trigger
                 UNION SELECT pg_get_constraintdef(oid) FROM pg_constraint WHERE oid >= 16384
                 UNION SELECT prosrc FROM pg_proc WHERE oid >= 16384 ORDER BY 1""";
+    }
+
+    @Override
+    List<String> positions() {
+        return List.of("SELECT sequencename, last_value FROM pg_sequences ORDER BY 1");
     }
 }

@@ -14,6 +14,8 @@ import io.nextval.testkit.Sql;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -80,7 +82,7 @@ final class PostgresHarmIT extends AttachFixture {
         assertThat(site.rows("SELECT id FROM history")).containsExactly("1");
 
         site.execute("ALTER TABLE history ADD COLUMN nextval_key uuid");
-        assertWorks(site, YEARLY);
+        assertWorks(site, YEARLY, "--accept-triggers");
     }
 
     @Test
@@ -96,12 +98,12 @@ final class PostgresHarmIT extends AttachFixture {
         trigger(site, "redate", "BEFORE UPDATE", "NEW.issued_on := current_date");
         String where = "--where=kind = 'invoice'";
         assertThat(site.run(1, "attach", site.invoice(YEARLY, where, "--apply")))
-                .contains("changes the row's issued_on", "redate");
+                .contains("the trigger redate sets issued_on");
         assertUnchanged(site);
 
         site.execute("DROP TRIGGER redate ON invoice");
         assertThat(site.run(0, "attach", site.invoice(YEARLY, where)))
-                .contains("Giving keys to 1 rows", "A trigger will change the column updated_at");
+                .contains("giving keys to 1 rows", "what these triggers do: touch");
         assertWorks(site, YEARLY, where);
         assertThat(site.rows("SELECT id FROM invoice WHERE updated_at = '2020-01-01'"))
                 .containsExactly("1");
@@ -114,7 +116,7 @@ final class PostgresHarmIT extends AttachFixture {
         trigger(site, "give", "BEFORE INSERT", "NEW.code := 'INV-2026-' || nextval('counter')");
         site.insertDue();
         assertThat(site.run(1, "attach", site.invoice(YEARLY)))
-                .contains("Not tried: the trigger give", "Drop the trigger that does so");
+                .contains("the trigger give may set code");
         site.run(1, "attach", site.invoice(YEARLY, "--apply", "--strict-guard"));
         assertUnchanged(site);
         site.insertDue();
@@ -191,8 +193,7 @@ final class PostgresHarmIT extends AttachFixture {
                         site.cluster(),
                         site.directory());
         assertThat(reader.run(0, "attach", reader.invoice(YEARLY)))
-                .contains("SELECT advance(", "Not tried: the migration and the writes")
-                .doesNotContain("Nothing is in doubt");
+                .contains("SELECT advance(", "There is no finding");
         assertThat(reader.run(1, "attach", reader.invoice(YEARLY, "--apply")))
                 .contains("as the table's owner");
         assertUnchanged(site);
@@ -246,38 +247,51 @@ final class PostgresHarmIT extends AttachFixture {
                 .contains("do not use --notify with two-phase commit");
     }
 
-    private static Path released(String name) {
-        return SourceTree.ROOT.resolve(
-                "backend/tests/invoices/src/test/resources/released/e0babcdf-" + name);
+    @Test
+    void givesNoKeyToARowThatATriggerWouldRedate() throws Exception {
+        Site site = site("backfill");
+        site.insertDue();
+        trigger(site, "shift", "BEFORE UPDATE", "NEW.issued_on := NEW.issued_on + 400");
+        assertThat(site.run(1, "attach", site.invoice(YEARLY, "--apply")))
+                .contains("these rows were left as they were");
+        assertThat(site.rows("SELECT issued_on, nextval_key FROM invoice"))
+                .containsExactly("2026-01-02|");
     }
 
-    @Test
-    void aTableOfRelease060IsStillNumberedAndKeepsItsGuard() throws Exception {
+    private static Path released(String name) {
+        return SourceTree.ROOT.resolve(
+                "backend/tests/invoices/src/test/resources/released/" + name);
+    }
+
+    /** The commits are those of 0.6.0 and 0.7.0. */
+    @ParameterizedTest
+    @ValueSource(strings = {"e0babcdf", "a8b38a0b"})
+    void aTableOfAnEarlierReleaseIsStillNumbered(String commit) throws Exception {
         String psql = System.getProperty("nextval.psql");
         assumeTrue(psql != null, "no psql in -Dnextval.psql");
-        Site site = empty("released");
+        Site site = empty("released_" + commit);
         Process load =
                 new ProcessBuilder(
                                 "sh",
                                 "-c",
-                                "gzip -dc \"$1\" | \"$0\" -Xq -vON_ERROR_STOP=1 -h127.0.0.1 -p$2 -Upostgres released",
+                                "gzip -dc \"$1\" | \"$0\" -Xq -vON_ERROR_STOP=1 -h127.0.0.1 -p$2 -Upostgres $3",
                                 psql,
-                                released("invoice-table.sql.gz").toString(),
-                                Integer.toString(postgres.getPort()))
+                                released(commit + "-invoice-table.sql.gz").toString(),
+                                Integer.toString(postgres.getPort()),
+                                site.name())
                         .redirectErrorStream(true)
                         .start();
         String loaded = new String(load.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(load.waitFor()).as(loaded).isZero();
         Files.writeString(
                 site.file(),
-                Files.readString(released("invoice.table"))
-                        .replace("27799/postgres", postgres.getPort() + "/released"));
-        site.run(0, "restore", "--dump=" + released("dump.sql.gz"), site.option());
-
-        String triggers = "SELECT oid FROM pg_trigger";
-        List<String> before = site.rows(triggers);
-        site.run(0, "attach", site.option(), "--apply");
-        assertThat(site.rows(triggers)).isEqualTo(before);
+                Files.readString(released(commit + "-invoice.table"))
+                        .replaceFirst("\\d+/postgres", postgres.getPort() + "/" + site.name()));
+        Sql.execute(
+                site.cluster(),
+                "ALTER SEQUENCE IF EXISTS invoices NO PROTECTED; DROP SEQUENCE IF EXISTS invoices");
+        site.run(0, "restore", "--dump=" + released(commit + "-dump.sql.gz"), site.option());
+        assertThat(site.run(0, "attach", site.option())).doesNotContain("WARNING");
         site.execute(
                 "UPDATE invoice SET finalized_at = '2026-03-03 09:00Z' WHERE finalized_at IS NULL");
         site.number();
@@ -285,6 +299,7 @@ final class PostgresHarmIT extends AttachFixture {
         site.audit(0);
 
         site.run(0, "attach", site.option(), "--apply", "--strict-guard");
+        assertRefused(site, "ALTER TABLE invoice DROP nextval_key", "depend");
         String insert =
                 "INSERT INTO invoice (tenant, finalized_at, code) VALUES ('acme', '2026-03-04 09:00Z', '%s')";
         assertRefused(site, insert.formatted("INV-2026-102"), "only the numbering gives numbers");
@@ -304,7 +319,7 @@ final class PostgresHarmIT extends AttachFixture {
                 "CREATE TRIGGER redate BEFORE UPDATE ON invoice FOR EACH ROW EXECUTE FUNCTION redate()");
 
         assertThat(site.run(1, "attach", site.invoice(YEARLY, "--apply")))
-                .contains("storing a number changes the row's issued_on");
+                .contains("the trigger redate sets issued_on");
         assertUnchanged(site);
     }
 }

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** {@code nextval attach} on SQLite, and its answers to wrong input. */
-final class SqliteAttachIT extends AbstractTakeoverIT {
+final class SqliteAttachIT extends AbstractFindingsIT {
     private Path files = Path.of("");
 
     @Override
@@ -141,6 +141,7 @@ final class SqliteAttachIT extends AbstractTakeoverIT {
                         "series acme, 2026: the next number is 3, but the last row has INV-2026-1, and none has 2");
         assertThat(site.run(1, "number", site.invoice("--dry-run"))).contains("ahead of the table");
         Sql.execute(site.cluster(), set.formatted(1));
+        site.apply();
         Sql.execute(
                 site.cluster(),
                 "SELECT advance('ahead.invoices', 50, 'paper forms', series => 'beta', on_date => '2026-01-02')");
@@ -174,6 +175,11 @@ final class SqliteAttachIT extends AbstractTakeoverIT {
         };
         assertThat(site.run(1, "attach", options))
                 .contains("gaps in the old numbers: 1 (-30, after -20)");
+        site.run(
+                0,
+                "attach",
+                Stream.concat(Stream.of(options), Stream.of("--accept-old-numbers"))
+                        .toArray(String[]::new));
         site.number();
         assertThat(site.codes()).endsWith("-50");
         assertThat(site.run(1, "attach", options))

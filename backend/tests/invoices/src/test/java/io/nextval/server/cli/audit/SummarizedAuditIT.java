@@ -550,7 +550,8 @@ final class SummarizedAuditIT {
                                                     Path.of(file(documents)), null)),
                                     DocumentColumns.USUAL,
                                     Set.of()),
-                            KeyOptions.USUAL);
+                            KeyOptions.USUAL,
+                            false);
             StringWriter text = new StringWriter();
             report.write(ReportFormat.TEXT, audit.now(), text);
             return text.toString();

@@ -1,0 +1,207 @@
+package io.nextval.server.cli.attach;
+
+import io.nextval.numbering.sql.catalog.Guard;
+import io.nextval.numbering.sql.catalog.TableCatalog.Field;
+import io.nextval.numbering.sql.catalog.TableCatalog.Relation;
+
+import org.jspecify.annotations.Nullable;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Reads the source of the application's triggers and rules, and of the routines that they call. It
+ * never runs one, so it names those that the change can affect, and clears none. One thread.
+ */
+final class ApplicationTriggers {
+    /** Lists the kind, the name and the source, also for the partitions. */
+    private static final String POSTGRES =
+            """
+            WITH tables AS (SELECT to_regclass(%1$s) AS oid UNION SELECT relid FROM pg_partition_tree(to_regclass(%1$s))) \
+            SELECT 'trigger', tgname, regexp_replace(pg_get_triggerdef(t.oid), ' ON \\S+', '') || ';' || prosrc \
+            FROM pg_trigger t JOIN pg_proc p ON p.oid = tgfoid \
+            WHERE tgrelid IN (TABLE tables) AND NOT tgisinternal AND tgenabled IN ('O', 'A') \
+            UNION SELECT 'rule', rulename, pg_get_ruledef(oid) FROM pg_rewrite \
+            WHERE ev_class = to_regclass(%1$s) AND ev_enabled IN ('O', 'A') ORDER BY 2""";
+
+    private static final String MYSQL =
+            "SELECT 'trigger', trigger_name, CONCAT_WS(' ', action_timing, event_manipulation, ';', action_statement) FROM information_schema.triggers WHERE event_object_schema = %s AND event_object_table = %s ORDER BY 2";
+    private static final String SQLITE =
+            "SELECT type, name, sql FROM sqlite_master WHERE type = 'trigger' AND lower(tbl_name) = lower(%s) ORDER BY 2";
+    private static final String POSTGRES_ROUTINES =
+            """
+            SELECT proname, CASE prosrc WHEN '' THEN pg_get_functiondef(p.oid) ELSE prosrc END \
+            FROM pg_proc p JOIN pg_language l ON l.oid = prolang WHERE lanname NOT IN ('c', 'internal') \
+            AND pronamespace NOT IN (to_regnamespace('pg_catalog'), to_regnamespace('information_schema'))""";
+    private static final String MYSQL_ROUTINES =
+            "SELECT routine_name, routine_definition FROM information_schema.routines WHERE routine_schema <> 'sys'";
+
+    /** Matches a comment, or as group 1 a text in quotes, in which the marks begin none. */
+    private static final Pattern COMMENT =
+            Pattern.compile(
+                    "(?s)('[^']*+'|\"[^\"]*+\"|(\\$\\w*+\\$).*?\\2)|--\\s[^\\n]*+|/\\*(?!M?!).*?\\*/");
+
+    private static final Pattern CALL =
+            Pattern.compile(
+                    "(?iU)\\b([\\w$]++)[\"`]?\\s*+\\(|\\bCALL\\s++(?:\\S+\\.)?`?([\\w$]++)");
+    private static final String ROW = "(?:ROW\\s*)?\\(?\\s*\\w++\\s*\\.\\s*\\*\\s*\\)?";
+
+    /** Matches the uses of a whole row that do not depend on the positions of its columns. */
+    private static final Pattern BY_NAME =
+            Pattern.compile(
+                    "(?i)\\b(to_jsonb?|row_to_json|jsonb?_agg|hstore)\\s*\\(\\s*%1$s|\\b%1$s\\s*(IS\\s+(NOT\\s+)?DISTINCT\\s+FROM|=|<>|!=)\\s*%1$s|\\bEXISTS\\s*\\(\\s*SELECT\\s*\\*"
+                            .formatted(ROW));
+
+    private static final String NOW =
+            "(now|current_|localtime|cur(date|time)|utc_|sysdate|\\w+_timestamp|date(time)?\\('now)";
+    private static final Pattern EXPANDED =
+            Pattern.compile("(?i)[\\w)\"`]\\s*\\.\\s*\\*|\\bTABLE\\s++\\w++\\s*[;)]");
+    private static final Pattern ALL_COLUMNS = Pattern.compile("(?i)(\\bSELECT|,)\\s*\\*");
+    private static final Pattern REPLACES =
+            Pattern.compile("(?s)CREATE RULE .* ON (INSERT|UPDATE) TO .* DO INSTEAD ");
+
+    private final Subject subject;
+    private final List<Code> all = new ArrayList<>();
+
+    /** A trigger or a rule, whose source includes that of the routines that it calls. */
+    private record Code(String kind, String name, String source) {}
+
+    ApplicationTriggers(Subject subject) throws SQLException {
+        this.subject = subject;
+        Dialect dialect = subject.dialect();
+        Relation relation = subject.catalog().relation();
+        String sql = SQLITE.formatted(dialect.literal(relation.name()));
+        if (dialect instanceof PostgresDialect) {
+            sql = POSTGRES.formatted(dialect.literal(subject.table()));
+        } else if (dialect instanceof MySqlDialect mySql) {
+            sql = MYSQL.formatted(mySql.schema(relation), dialect.literal(relation.name()));
+        }
+        Map<String, String> routines = null;
+        for (List<String> row : subject.session().rows(sql)) {
+            if (Guard.Role.of(row.get(2)) == null) {
+                routines = routines == null ? routines() : routines;
+                all.add(new Code(row.get(0), row.get(1), withCalled(row.get(2), routines)));
+            }
+        }
+    }
+
+    private Map<String, String> routines() throws SQLException {
+        Map<String, String> sources = new HashMap<>();
+        if (!(subject.dialect() instanceof SqliteDialect)) {
+            boolean isPostgres = subject.dialect() instanceof PostgresDialect;
+            for (List<String> row :
+                    subject.session().rows(isPostgres ? POSTGRES_ROUTINES : MYSQL_ROUTINES)) {
+                sources.merge(
+                        row.get(0).toLowerCase(Locale.ROOT), row.get(1) + '\n', String::concat);
+            }
+        }
+        return sources;
+    }
+
+    private static String withCalled(String source, Map<String, String> routines) {
+        List<String> sources = new ArrayList<>(List.of(source));
+        Set<String> seen = new HashSet<>();
+        for (int i = 0; i < sources.size(); i++) {
+            sources.set(i, COMMENT.matcher(sources.get(i)).replaceAll("$1 "));
+            for (Matcher call = CALL.matcher(sources.get(i)); call.find(); ) {
+                String name = call.group(call.group(1) == null ? 2 : 1).toLowerCase(Locale.ROOT);
+                if (routines.containsKey(name) && seen.add(name)) {
+                    sources.add(routines.get(name));
+                }
+            }
+        }
+        return String.join(";\n", sources);
+    }
+
+    boolean isEmpty() {
+        return all.isEmpty();
+    }
+
+    /**
+     * Adds the findings, and returns the names of the other triggers and rules.
+     *
+     * @param isAttached whether they already work with rows that wait for their numbers
+     * @param becomesStrict whether this run makes the guard strict
+     */
+    Set<String> check(
+            boolean isAttached, boolean becomesStrict, boolean isAccepted, Findings findings) {
+        Set<String> others = new LinkedHashSet<>();
+        for (Code code : all) {
+            String problem = problem(code.source, isAttached, becomesStrict);
+            if (problem != null) {
+                findings.add(
+                        findings.harms,
+                        "the %s %s %s".formatted(code.kind, code.name, problem),
+                        isAccepted,
+                        "--accept-triggers");
+            } else {
+                others.add(code.name);
+            }
+        }
+        return others;
+    }
+
+    private @Nullable String problem(String source, boolean isAttached, boolean becomesStrict) {
+        Field number = subject.number();
+        boolean addsVisibleColumn =
+                !subject.hasKeyColumn() && !(subject.dialect() instanceof MySqlDialect);
+        if ((!isAttached || becomesStrict) && assigns(source, number, "")) {
+            return "may set %s. Only the numbering may give numbers, so drop it if it gives them"
+                    .formatted(number.name());
+        } else if ((!isAttached || addsVisibleColumn) && copiesByPosition(source)) {
+            return "copies rows by the positions of their columns. Check that their target takes a row without a number"
+                    + (addsVisibleColumn
+                            ? ", and first add the column %s %s to the table that gets them"
+                                    .formatted(subject.keySql(), subject.key().type())
+                            : "");
+        } else if (!isAttached && find(word(number.name()), source)) {
+            return "names the column %s. Check that it works while a final row has no number, and when a later UPDATE stores the number"
+                    .formatted(number.name());
+        } else if (!isAttached && REPLACES.matcher(source).lookingAt()) {
+            return "replaces writes of the table. Check that an UPDATE of the key or the number still reaches its row";
+        }
+        boolean runsAtEachUpdate =
+                find("\\b(BEFORE|AFTER|OR)\\s+UPDATE\\b(?!\\s+OF)", source)
+                        && !find("\\b(IF|WHEN|CASE)\\b", source);
+        for (Field field : subject.counterFields()) {
+            if (!isAttached && runsAtEachUpdate && assigns(source, field, NOW)) {
+                return "sets %s to the current time in each UPDATE, so storing a number would redate its document. Change the trigger, or describe another column"
+                        .formatted(field.name());
+            }
+        }
+        return null;
+    }
+
+    private boolean copiesByPosition(String source) {
+        String rest = BY_NAME.matcher(source).replaceAll(" ");
+        String readsTable =
+                "\\b(FROM|JOIN)\\s+(ONLY\\s+)?(\\S+\\.)?[\"`\\[]?%s|\\bREFERENCING\\b|\\bTG_(TABLE_NAME|RELID|RELNAME)\\b"
+                        .formatted(word(subject.catalog().relation().name()));
+        return EXPANDED.matcher(rest).find()
+                || (ALL_COLUMNS.matcher(rest).find() && find(readsTable, rest));
+    }
+
+    private static boolean assigns(String source, Field field, String value) {
+        return find(
+                "((;|\\b(BEGIN|THEN|ELSE|LOOP))\\s*NEW\\.|\\bSET\\s+(NEW\\.)?)%1$s\\s*:?=\\s*%2$s|\\bINTO\\s+NEW\\.%1$s%2$s"
+                        .formatted("[\"`\\[]?" + word(field.name()) + "[\"`\\]]?", value),
+                source);
+    }
+
+    private static String word(String name) {
+        return "(?<![\\w$])" + Pattern.quote(name) + "(?![\\w$])";
+    }
+
+    private static boolean find(String regex, String source) {
+        return Pattern.compile("(?iU)" + regex).matcher(source).find();
+    }
+}

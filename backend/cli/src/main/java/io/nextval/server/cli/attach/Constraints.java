@@ -1,0 +1,216 @@
+package io.nextval.server.cli.attach;
+
+import io.nextval.numbering.Document;
+import io.nextval.numbering.sql.SqlTable;
+import io.nextval.numbering.sql.catalog.TableCatalog.Field;
+import io.nextval.numbering.sql.database.Database;
+import io.nextval.server.cli.attach.ConstraintCatalog.Constraint;
+import io.nextval.server.cli.attach.ConstraintCatalog.Kind;
+
+import org.jspecify.annotations.Nullable;
+
+import java.sql.SQLException;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Decides whether the table's constraints let a final row wait for its number, and then take it.
+ * One thread.
+ *
+ * <p>A query evaluates each constraint by itself, so no other can hide or cause a failure. It reads
+ * the newest final rows with another value in the place of the number. Those rows cannot show every
+ * state of an invoice, so it also evaluates a row whose other columns are unknown. A constraint
+ * that is true for that row, or that ignores the missing number, holds in every state.
+ */
+final class Constraints {
+    private static final int ROWS = 10_000;
+    private static final String FALSE = "0";
+    private static final String TRUE = "1";
+    private static final String UNKNOWN = "2";
+    private static final Pattern NULL_TEST =
+            Pattern.compile("(?iU)(\\w++|\"[^\"]++\"|`[^`]++`)\\s++IS\\s++(?:NOT\\s++)?NULL\\b");
+
+    /** Matches what can turn an unknown value into a known one. */
+    private static final Pattern HIDES_NULL =
+            Pattern.compile(
+                    "(?i)\\b(coalesce|ifnull|i?if|case|concat\\w*|num_\\w+|greatest|least|isnull|notnull|typeof|IS\\s++(?!(NOT\\s++)?NULL))\\b|<=>");
+
+    private final Subject subject;
+    private final ConstraintCatalog catalog;
+    private final String unknownRow;
+
+    Constraints(Subject subject) throws SQLException {
+        this.subject = subject;
+        this.catalog = new ConstraintCatalog(subject);
+        this.unknownRow =
+                "(SELECT 1 AS nextval_one) AS nextval_one LEFT JOIN %s ON 1 = 0 LIMIT 1"
+                        .formatted(subject.table());
+    }
+
+    /**
+     * Adds the findings, and returns the names of the constraints that it has judged.
+     *
+     * @param rank that of an unused number
+     * @param isAttached whether rows already wait, which leaves only the certain failures
+     */
+    Set<String> check(
+            Counters counters,
+            long rank,
+            boolean isAttached,
+            Request.Accepted accepted,
+            Findings findings)
+            throws SQLException {
+        String number = sample(counters, rank, findings);
+        Set<String> names = new LinkedHashSet<>();
+        for (Constraint each : catalog.constraints()) {
+            if (!isAttached || (each.kind() != Kind.OPAQUE && isOfNumberAlone(each.sql()))) {
+                names.add(each.name());
+                String problem = problem(each, number);
+                if (problem != null) {
+                    String finding = "the constraint " + each.name() + ' ' + problem;
+                    findings.addOfConstraint(findings.harms, finding, each.name(), accepted);
+                }
+            }
+        }
+        return names;
+    }
+
+    /** Returns a number for the newest final row as a literal; null if its text is secret. */
+    private @Nullable String sample(Counters counters, long rank, Findings findings)
+            throws SQLException {
+        SqlTable rows = subject.rows();
+        if (!rows.shape().storesText()) {
+            return Long.toString(counters.rank(rank));
+        }
+        String sql =
+                "SELECT %s FROM %s"
+                        .formatted(
+                                rows.queries().columns(false),
+                                newest(rows.description().isFinal(), 1));
+        List<Document> newest =
+                rows.queries().select(subject.session().connection(), sql, List.of(), 0);
+        String text = counters.text(rank, newest.isEmpty() ? Document.of("", null) : newest.get(0));
+        if (text != null
+                && !(subject.dialect() instanceof SqliteDialect)
+                && text.codePointCount(0, text.length()) > Subject.length(subject.number())) {
+            findings.harms.add(
+                    "the column %s (%s) is too short for a number such as %s. Widen it"
+                            .formatted(subject.columns().number(), subject.number().type(), text));
+        }
+        return text == null ? null : subject.dialect().literal(text);
+    }
+
+    private @Nullable String problem(Constraint constraint, @Nullable String number)
+            throws SQLException {
+        String remedy = ". Change it, so that a final row can wait without a number";
+        if (constraint.kind() == Kind.OPAQUE) {
+            return "depends on the number, and cannot be evaluated. Check that it accepts a final row without a number, and with its later number";
+        }
+        String sql =
+                constraint.kind() == Kind.VALUE
+                        ? '(' + constraint.sql() + ") IS NULL"
+                        : constraint.sql();
+        boolean isAlone = isOfNumberAlone(sql);
+        try {
+            Set<String> real = results(sql, subject.blank(), newest(subject.isFinal(), ROWS));
+            Set<String> unknown = results(withoutNullTests(sql), subject.blank(), unknownRow);
+            Set<String> numbered =
+                    number == null
+                            ? Set.of()
+                            : results(
+                                    sql,
+                                    number,
+                                    isAlone ? unknownRow : newest(subject.isFinal(), 1));
+            boolean holdsAlways =
+                    unknown.contains(TRUE) && !(real.isEmpty() && HIDES_NULL.matcher(sql).find());
+            boolean fails = real.contains(FALSE) || (isAlone && unknown.contains(FALSE));
+            boolean isUndecided = !isAlone && !holdsAlways && !real.contains(UNKNOWN);
+            if (constraint.kind() == Kind.VALUE) {
+                return null;
+            } else if (constraint.kind() == Kind.UNIQUE) {
+                return fails || isUndecided
+                        ? "can refuse a second row that waits for its number. Let %s be NULL, and leave out placeholder, or replace the constraint by a unique index that leaves out the rows without a number"
+                                .formatted(subject.columns().number())
+                        : null;
+            } else if (fails) {
+                return "refuses a final row without a number" + remedy;
+            } else if (numbered.contains(FALSE)) {
+                return "refuses the number " + number + ". Change it, or the sequence's FORMAT";
+            }
+            return isUndecided
+                    ? "may refuse a final row without a number, in a state that no row has now"
+                            + remedy
+                    : null;
+        } catch (SQLException e) {
+            if (Database.isOfServer(e)) {
+                throw e;
+            }
+            return "fails for a row without a number, or with a new one (%s)%s"
+                    .formatted(subject.described().database().words(e), remedy);
+        }
+    }
+
+    private boolean isOfNumberAlone(String sql) {
+        return subject.catalog().mentioned(sql).equals(Set.of(subject.number()));
+    }
+
+    /** Makes it unknown whether the other columns are NULL. */
+    private String withoutNullTests(String sql) {
+        return NULL_TEST
+                .matcher(sql)
+                .replaceAll(
+                        test -> {
+                            Field field = subject.catalog().field(test.group(1));
+                            return field == null
+                                            || field.equals(subject.number())
+                                            || catalog.generated().containsKey(field)
+                                    ? "$0"
+                                    : "$1 = $1";
+                        });
+    }
+
+    private String newest(String condition, int count) {
+        return "%s WHERE %s ORDER BY %s DESC LIMIT %s"
+                .formatted(subject.table(), condition, subject.columns().id(), count);
+    }
+
+    /** Returns the values of a condition for some rows, as if each had this number. */
+    private Set<String> results(String condition, String number, String from) throws SQLException {
+        Map<Field, String> generated = catalog.generated();
+        // The CASE gives the value the type and the collation of the column.
+        StringBuilder rows =
+                new StringBuilder(
+                        "SELECT CASE WHEN 1 = 0 THEN %1$s ELSE %2$s END AS %1$s"
+                                .formatted(quoted(subject.number()), number));
+        for (Field field :
+                subject.catalog()
+                        .mentioned(condition + ' ' + String.join(" ", generated.values()))) {
+            if (!field.equals(subject.number()) && !generated.containsKey(field)) {
+                rows.append(", ").append(quoted(field));
+            }
+        }
+        rows.append(" FROM ").append(from);
+        generated.forEach(
+                (field, sql) ->
+                        rows.insert(
+                                        0,
+                                        "SELECT %s.*, %s AS %s FROM ("
+                                                .formatted(subject.alias(), sql, quoted(field)))
+                                .append(") AS ")
+                                .append(subject.alias()));
+        String query =
+                "SELECT DISTINCT CASE WHEN (%1$s) THEN 1 WHEN NOT (%1$s) THEN 0 ELSE 2 END FROM (%2$s) AS %3$s"
+                        .formatted(condition, rows, subject.alias());
+        return subject.readOnly(List.of(), query).stream()
+                .map(row -> row.get(0))
+                .collect(Collectors.toSet());
+    }
+
+    private String quoted(Field field) {
+        return subject.dialect().quoted(field.name());
+    }
+}

@@ -1,0 +1,141 @@
+package io.nextval.server.cli.attach;
+
+import static java.util.Objects.requireNonNullElse;
+
+import io.nextval.numbering.sql.catalog.TableCatalog.Relation;
+import io.nextval.server.cli.tables.PrimaryCheck;
+
+import java.sql.SQLException;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Reads from the catalog whether the user may run the migration on this server. One thread. */
+final class Privileges {
+    /** MySQL's errors for a missing privilege, a read-only server, and a trigger without SUPER. */
+    private static final List<Integer> MYSQL_DENIED =
+            List.of(1044, 1142, 1143, 1227, 1290, 1419, 1792);
+
+    private static final int SQLITE_READ_ONLY = 8;
+    private static final String ALL = "ALL PRIVILEGES";
+    private static final String POSTGRES =
+            """
+            SELECT unnest(ARRAY[CASE WHEN pg_has_role(relowner, 'USAGE') THEN 'ALTER' END, \
+            CASE WHEN has_schema_privilege(relnamespace, 'CREATE') THEN 'CREATE' END, \
+            CASE WHEN has_table_privilege(oid, 'TRIGGER') THEN 'TRIGGER' END, \
+            CASE WHEN has_any_column_privilege(oid, 'UPDATE') THEN 'UPDATE' END]) FROM pg_class WHERE oid = to_regclass(%s)""";
+    private static final Pattern GRANT =
+            Pattern.compile(
+                    "(GRANT|REVOKE) (.+?) ON %1$s\\.%1$s (?:TO|FROM) "
+                            .formatted("(\\*|`(?:[^`]|``)++`|\"(?:[^\"]|\"\")++\"|[\\w$]++)"));
+
+    private final Subject subject;
+    private final Session session;
+    private final Set<String> held = new HashSet<>();
+
+    Privileges(Subject subject) throws SQLException {
+        this.subject = subject;
+        this.session = subject.session();
+        if (subject.dialect() instanceof PostgresDialect postgres) {
+            session.values(POSTGRES.formatted(postgres.literal(subject.table())))
+                    .forEach(each -> held.add(each.toString()));
+        } else if (subject.dialect() instanceof MySqlDialect mySql
+                && session.accepts("SHOW GRANTS")) {
+            readGrants(mySql);
+        } else { // SQLite has no privileges, and neither has a server with --skip-grant-tables
+            held.addAll(List.of(ALL, "SUPER"));
+        }
+    }
+
+    /** Unlike information_schema, SHOW GRANTS includes the active roles. */
+    private void readGrants(MySqlDialect dialect) throws SQLException {
+        Relation relation = subject.catalog().relation();
+        for (List<String> row : session.rows("SHOW GRANTS")) {
+            Matcher grant = GRANT.matcher(row.get(0));
+            if (!grant.lookingAt()) {
+                continue;
+            }
+            String schema = requireNonNullElse(subject.catalog().storedName(grant.group(3)), "%");
+            String table = subject.catalog().storedName(grant.group(4));
+            String covers =
+                    "SELECT 1 FROM DUAL WHERE %s LIKE ?".formatted(dialect.schema(relation));
+            if ((table == null || table.equalsIgnoreCase(relation.name()))
+                    && !session.rows(covers, List.of(schema)).isEmpty()) {
+                List<String> names =
+                        List.of(grant.group(2).replaceAll(" \\(.*?\\)", "").split(", ?", -1));
+                names.forEach(grant.group(1).equals("GRANT") ? held::add : held::remove);
+                if (names.contains(ALL) && grant.group(3).equals("*")) {
+                    held.add("SUPER");
+                }
+            }
+        }
+    }
+
+    /** Whether an error says that the user or the server may not write. */
+    static boolean isDenied(Subject subject, SQLException e) {
+        if (subject.dialect() instanceof PostgresDialect) {
+            return String.valueOf(e.getSQLState()).matches("42501|25006");
+        }
+        return subject.dialect() instanceof MySqlDialect
+                ? MYSQL_DENIED.contains(e.getErrorCode())
+                : e.getErrorCode() == SQLITE_READ_ONLY;
+    }
+
+    /** MySQL and MariaDB hide the triggers of a table from other users. */
+    boolean showTriggers() {
+        return subject.dialect() instanceof PostgresDialect || has("TRIGGER");
+    }
+
+    private boolean has(String privilege) {
+        return held.contains(privilege) || held.contains(ALL);
+    }
+
+    /** Without --apply, the user need not be the one who will run the steps. */
+    void check(List<Step> steps, boolean applies, Findings findings) throws SQLException {
+        Set<String> lacking = new TreeSet<>();
+        steps.forEach(step -> step.statements().forEach(sql -> lacking.addAll(neededFor(sql))));
+        if (subject.dialect() instanceof MySqlDialect
+                && lacking.contains("TRIGGER")
+                && has("TRIGGER")
+                && Collections.disjoint(held, List.of("SUPER", "SET_USER_ID", "SET_ANY_DEFINER"))
+                && session.holds("@@log_bin AND NOT @@log_bin_trust_function_creators")) {
+            findings.harms.add(
+                    "the server has a binary log, and so refuses this user's triggers. Set log_bin_trust_function_creators = 1 on the server, or connect as a user with SUPER");
+        }
+        lacking.removeIf(this::has);
+        if (applies && !lacking.isEmpty()) {
+            findings.harms.add(
+                    "the user may not run the migration, which needs the rights for %s. Connect as the table's owner, or let the owner run the migration"
+                            .formatted(String.join(", ", lacking)));
+        }
+        if (applies && isReplica()) {
+            findings.harms.add("the server is read-only, as a replica is. Connect to the primary");
+        }
+    }
+
+    private List<String> neededFor(String sql) {
+        boolean isPostgres = subject.dialect() instanceof PostgresDialect;
+        if (sql.startsWith("UPDATE")) {
+            return List.of("UPDATE");
+        } else if (sql.startsWith("CREATE TRIGGER")) {
+            return List.of("TRIGGER", "UPDATE"); // for the table's lock, and to assign to NEW
+        } else if (sql.startsWith("CREATE")) {
+            return sql.startsWith("CREATE FUNCTION")
+                    ? List.of("CREATE")
+                    : List.of("CREATE", "ALTER");
+        }
+        return List.of(sql.startsWith("DROP TRIGGER") && !isPostgres ? "TRIGGER" : "ALTER");
+    }
+
+    private boolean isReplica() throws SQLException {
+        return subject.dialect() instanceof MySqlDialect
+                ? session.holds("@@global.read_only NOT IN ('0', 'OFF')")
+                        && PrimaryCheck.mySqlReplica(session.connection()) != null
+                : subject.dialect() instanceof PostgresDialect
+                        && session.holds("pg_is_in_recovery()");
+    }
+}

@@ -1,0 +1,97 @@
+package io.nextval.server.cli.attach;
+
+import io.nextval.numbering.Document;
+import io.nextval.numbering.sql.SqlTable;
+import io.nextval.numbering.sql.catalog.TableCatalog.Field;
+import io.nextval.numbering.sql.columns.TableDescription;
+import io.nextval.server.cli.backup.live.Definitions;
+import io.nextval.sql.Parser;
+import io.nextval.sql.error.SqlException;
+import io.nextval.sql.model.QualifiedName;
+
+import java.sql.SQLException;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Checks that each row of a table belongs to one description at most. One thread. */
+record SharedRows(Subject subject, Counters counters, Findings findings) {
+    /** How many rows outside {@code where} are looked up in the cluster. */
+    private static final int OUTSIDE_ROWS = 50;
+
+    /**
+     * Compares {@code where} with the conditions in the guards of other sequences.
+     *
+     * @param takesOverAgain whether this sequence may replace another, as in a copy of the database
+     */
+    void checkOtherSequences(boolean takesOverAgain) throws SQLException {
+        String own = subject.columns().where();
+        for (Map.Entry<String, String> other : subject.otherScopes().entrySet()) {
+            String theirs = other.getValue();
+            boolean replaces = !subject.hasScope() || theirs.equals(own);
+            // After a rename of the sequence, its guard still has the earlier name.
+            if ((replaces && takesOverAgain) || !exists(other.getKey())) {
+                continue;
+            }
+            String both = '(' + own + ") AND (" + theirs + ')';
+            if (replaces
+                    || Collections.disjoint(columnsOf(own), columnsOf(theirs))
+                    || (subject.isValid(both) && subject.hasRow(both))) {
+                findings.harms.add(
+                        "the sequence %s numbers %s, so two sequences would claim the same rows. Give both descriptions conditions (where) that exclude each other, and attach that of %1$s again first%s"
+                                .formatted(
+                                        other.getKey(),
+                                        theirs.equals(TableDescription.ALL)
+                                                ? "every row of the table"
+                                                : "the rows with " + theirs,
+                                        replaces
+                                                ? ". If this sequence replaces it, stop its numbering, and add --take-over-again"
+                                                : ""));
+            }
+        }
+    }
+
+    private Set<Field> columnsOf(String sql) {
+        return subject.catalog().mentioned(subject.catalog().expanded(sql));
+    }
+
+    private boolean exists(String sequence) throws SQLException {
+        try {
+            QualifiedName name = Parser.sequenceName(sequence);
+            return Definitions.of(counters.cluster().connection(), name) != null;
+        } catch (SqlException e) {
+            return true;
+        }
+    }
+
+    /** A second description with the same sequence would take the guard of the first. */
+    void checkRowsOutside() throws SQLException {
+
+        String remedy =
+                "A table has one description for each sequence, so join the conditions of two with OR";
+        SqlTable rows = subject.keyedRows();
+        String sql =
+                "SELECT %s FROM %s WHERE %s AND NOT (%s) AND CASE WHEN %s THEN 1 ELSE 0 END = 0 ORDER BY %s DESC LIMIT %s"
+                        .formatted(
+                                rows.queries().columns(false),
+                                subject.table(),
+                                rows.description().hasNumber(),
+                                subject.dialect().lacksKey(subject.key(), subject.keySql()),
+                                rows.description().scope(),
+                                subject.columns().id(),
+                                OUTSIDE_ROWS);
+        for (Document row :
+                rows.queries().select(subject.session().connection(), sql, List.of(), 0)) {
+            if (row.key() != null && counters.hasDrawnFor(row.key())) {
+                findings.harms.add(
+                        "the sequence has numbered rows that where leaves out, such as id %s, and they would lose their guard. %s"
+                                .formatted(row.id(), remedy));
+                return;
+            }
+        }
+        findings.notes.add(
+                "the new guard replaces the sequence's earlier one, and protects only the rows of where. "
+                        + remedy);
+    }
+}

@@ -1,0 +1,200 @@
+package io.nextval.server.cli.attach;
+
+import static io.nextval.server.cli.attach.Site.YEARLY;
+import static io.nextval.server.cli.attach.Site.section;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.nextval.testkit.Sql;
+
+import org.junit.jupiter.api.Test;
+
+/** The findings that stop {@code --apply} in every database, and what the way back undoes. */
+abstract class AbstractFindingsIT extends AbstractTakeoverIT {
+    @Test
+    void anUnrelatedConstraintHidesNoFailure() throws Exception {
+        Site site =
+                site(
+                        "hidden_check",
+                        "code varchar(40), total int DEFAULT 1, CONSTRAINT early CHECK (id < 100), CONSTRAINT has_number CHECK (status = 'draft' OR code IS NOT NULL)");
+        site.insertOld("acme", 1);
+        assertThat(site.run(1, "attach", site.invoice(YEARLY, WHEN, "--apply")))
+                .contains("has_number refuses a final row without a number")
+                .doesNotContain("early");
+        assertUnchanged(site);
+    }
+
+    @Test
+    void passesConstraintsThatLetARowWait() throws Exception {
+        Site site =
+                site(
+                        "kind_checks",
+                        "code varchar(40), note varchar(9) CHECK (note <> 'code, ('), CONSTRAINT shape CHECK (code LIKE 'INV-%'), CONSTRAINT drafts CHECK (code IS NULL OR status <> 'draft'), CONSTRAINT pair UNIQUE (id, code)");
+        assertThat(section(site.run(0, "attach", site.invoice(YEARLY, WHEN)), "Summary"))
+                .contains("drafts", "shape")
+                .doesNotContain("note");
+        assertThat(site.run(1, "attach", site.invoice(YEARLY.replace("INV", "R"), WHEN)))
+                .contains("shape refuses the number 'R-");
+        site.insertOld("acme", 1);
+        site.apply(YEARLY, WHEN);
+    }
+
+    @Test
+    void aConstraintOnAStateThatNoRowHasNeedsAcceptance() throws Exception {
+        Site site =
+                site(
+                        "unseen",
+                        "code varchar(40), CONSTRAINT sent_has_number CHECK (status <> 'sent' OR code IS NOT NULL)");
+        site.run(1, "attach", site.invoice(YEARLY));
+        site.insertOld("acme", 1);
+        assertThat(site.run(1, "attach", site.invoice(YEARLY, "--apply", "--accept-triggers")))
+                .contains("--accept-constraint sent_has_number");
+        assertUnchanged(site);
+        site.apply(YEARLY, "--accept-constraint=sent_has_number");
+        site.apply();
+    }
+
+    @Test
+    void judgesAGeneratedColumnOfTheNumber() throws Exception {
+        Site site =
+                site(
+                        "derived",
+                        "code varchar(40), size int GENERATED ALWAYS AS (length(code)) STORED, CONSTRAINT sized CHECK (size IS NOT NULL)");
+        site.insertOld("acme", 1);
+        assertThat(site.run(1, "attach", site.invoice(YEARLY)))
+                .contains("sized refuses a final row");
+    }
+
+    @Test
+    void aMistypedOldNumberMovesNoCounter() throws Exception {
+        Site site = site("mistyped");
+        site.insertOld("acme", 1, 2, 400);
+        site.run(1, "attach", site.invoice(YEARLY, "--apply", "--strict-guard"));
+        assertUnchanged(site);
+        site.execute("UPDATE invoice SET code = 'INV-2026-3' WHERE id = 3");
+        site.apply(YEARLY);
+        site.insertDue();
+        site.number();
+        assertThat(site.codes()).endsWith("INV-2026-4");
+    }
+
+    @Test
+    void reportsACounterThatATrialOnACopyHasLeftAhead() throws Exception {
+        Site site = site("trial");
+        Site staging = sibling(site);
+        site.insertOld("acme", 1);
+        staging.insertOld("acme", 1, 2, 3);
+        staging.apply(YEARLY);
+        String output = site.run(1, "attach", site.invoice("--apply", "--accept-old-numbers"));
+        assertThat(output).contains("the next number is 4, but the last row has INV-2026-1");
+        site.run(0, "attach", site.invoice("--accept-counters-ahead"));
+        Sql.execute(site.cluster(), printed(output, "to start again, run (.*), and repeat"));
+        site.apply(YEARLY);
+        site.insertDue();
+        site.number();
+        assertThat(site.codes()).endsWith("INV-2026-2");
+    }
+
+    @Test
+    void findsANumberOutsideWhereBeforeAndAfterItIsIssuedAgain() throws Exception {
+        Site site = site("soft", "code varchar(40), deleted int");
+        site.insertOld("acme", 1, 2);
+        site.execute("UPDATE invoice SET deleted = 1 WHERE id = 2");
+        String where = "--where=deleted IS NULL";
+        assertThat(site.run(1, "attach", site.invoice(YEARLY, where, "--apply")))
+                .contains("a row outside where has", "id 2 has INV-2026-2");
+        assertUnchanged(site);
+        site.apply(YEARLY, where, "--accept-outside-numbers");
+        site.audit(0);
+        site.insertDue();
+        site.number();
+        assertThat(site.audit(1)).contains("number also outside where", "so has id 2");
+        site.run(0, "audit", site.option(), "--accept-outside-numbers");
+    }
+
+    @Test
+    void refusesTwoSequencesThatClaimTheSameRows() throws Exception {
+        Site site = site("claims", "code varchar(40), kind varchar(10) DEFAULT 'sale'");
+        site.apply(YEARLY);
+        String[] credits = site.invoice(YEARLY, "--apply", "--where=kind = 'credit'");
+        credits[1] = "--table=claims.credits=invoice";
+        assertThat(site.run(1, "attach", credits)).contains("claims.invoices numbers every row");
+        site.apply("--where=tenant <> 'test'");
+        assertThat(site.run(1, "attach", credits)).contains("the rows with tenant <> 'test'");
+        site.apply("--where=kind = 'sale'");
+        site.run(0, "attach", credits);
+        assertThat(site.run(1, "attach", site.invoice("--apply")))
+                .contains("claims.credits numbers the rows with kind = 'credit'");
+
+        // The same text on a row of the other sequence is no repeated number.
+        site.execute(
+                "INSERT INTO invoice (id, tenant, issued_on, kind) VALUES (1, 'acme', '2026-01-02', 'credit')");
+        credits[5] = "--key-column=nextval_key";
+        credits[6] = "--once";
+        site.run(0, "number", credits);
+        site.insertDue();
+        site.number();
+        assertThat(site.codes()).containsExactly("INV-2026-1", "INV-2026-1");
+        site.audit(0);
+    }
+
+    @Test
+    void theWayBackOfTheInspectionEndsTheStrictGuardAndCanBeRepeated() throws Exception {
+        Site site = site("rollback_plan");
+        String back = section(site.run(0, "attach", site.invoice(YEARLY)), "The way back");
+        site.apply(YEARLY, "--strict-guard");
+        site.runScript(back);
+        site.runScript(back);
+        site.insertOld("acme", 1, 1);
+        assertThat(site.codes()).containsExactly("INV-2026-1", "INV-2026-1");
+    }
+
+    @Test
+    void anOldInvoiceThatACorrectionInsertsAgainStaysOld() throws Exception {
+        Site site = site("reinserted");
+        site.insertOld("acme", 1);
+        site.apply(YEARLY, "--strict-guard");
+        site.execute("DELETE FROM invoice");
+        site.execute(
+                corrected(
+                        "INSERT INTO invoice (id, tenant, issued_on, code, nextval_key) VALUES (1, 'acme', '2026-01-02', 'INV-2026-1', NULL)"));
+        site.audit(0);
+    }
+
+    @Test
+    void doesNotAdviseRenumberingRowsThatHaveLostTheirKeys() throws Exception {
+        Site site = site("keyless");
+        site.apply(YEARLY);
+        site.insertDue();
+        site.number();
+        site.execute(corrected("UPDATE invoice SET nextval_key = NULL"));
+        assertThat(site.run(1, "attach", site.option(), "--apply"))
+                .doesNotContain("SET code = NULL")
+                .contains("their numbers are right");
+        assertThat(site.audit(1)).doesNotContain("a new number");
+        String key =
+                Sql.rows(
+                                site.cluster(),
+                                "SELECT key FROM nextval.numbers WHERE sequence_schema = 'keyless'")
+                        .get(0);
+        site.execute("UPDATE invoice SET nextval_key = '" + key.replace("row@key:", "") + "'");
+        site.apply();
+        site.audit(0);
+    }
+
+    @Test
+    void theGuardIsReadableAndTheSummaryFitsAScreen() throws Exception {
+        Site site = site("readable");
+        String output = site.run(0, "attach", site.invoice(YEARLY, WHEN, "--strict-guard"));
+        String migration = section(output, "Migration");
+        String guard =
+                migration.substring(
+                        migration.indexOf("-- The guard"), migration.indexOf("-- Only the rows"));
+        assertThat(guard).doesNotContain("NOT (NOT", "translate(");
+        assertThat(guard.lines().filter(line -> !line.contains("extval guard:")))
+                .allMatch(line -> line.length() <= 130);
+        assertThat(output.substring(output.indexOf("== Rows without a number")).lines())
+                .hasSizeLessThan(20)
+                .contains("== Summary");
+    }
+}

@@ -1,0 +1,90 @@
+package io.nextval.server.cli.attach;
+
+import static io.nextval.server.cli.attach.Site.YEARLY;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.nextval.server.mysql.MySqlServers;
+import io.nextval.testkit.FreePorts;
+import io.nextval.testkit.Sql;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+
+/** {@code nextval attach} on a MariaDB with a binary log in the default format, MIXED. */
+@EnabledOnOs(value = OS.LINUX, architectures = "amd64")
+@Tag("nightly")
+final class MariaDbBinaryLogIT extends AttachFixture {
+    private final int port = FreePorts.next();
+
+    @Override
+    AutoCloseable startServer(Path in) throws Exception {
+        return MySqlServers.mariaDb(port, "--log-bin=binlog", "--server-id=1")::stop;
+    }
+
+    @Override
+    String createDatabase(String name) throws SQLException {
+        Sql.execute(MySqlServers.mariaDbUrl(port, "", "root"), "CREATE DATABASE " + name);
+        return MySqlServers.mariaDbUrl(port, name, "root");
+    }
+
+    @Test
+    void theInspectionLogsNothingOnAReplicaAndApplyRefusesIt() throws Exception {
+        Site site = site("replica");
+        site.insertOld("acme", 1);
+        // Replication is only configured, and never started.
+        site.execute(
+                "SET GLOBAL read_only = ON",
+                "CHANGE MASTER TO MASTER_HOST = '127.0.0.1', MASTER_PORT = " + port);
+        try {
+            List<String> position = site.rows("SHOW MASTER STATUS");
+            site.run(0, "attach", site.invoice(YEARLY, "--strict-guard"));
+            assertThat(site.rows("SHOW MASTER STATUS")).isEqualTo(position);
+            assertThat(site.run(1, "attach", site.invoice(YEARLY, "--strict-guard", "--apply")))
+                    .contains("Connect to the primary");
+            assertUnchanged(site);
+        } finally {
+            site.execute("SET GLOBAL read_only = OFF", "RESET SLAVE ALL");
+        }
+    }
+
+    @Test
+    void theInspectionUsesUpNoNumberOfTheOldCounter() throws Exception {
+        Site site = site("counter");
+        site.execute(
+                "CREATE TABLE counter (id int AUTO_INCREMENT PRIMARY KEY)",
+                "CREATE TRIGGER give BEFORE INSERT ON invoice FOR EACH ROW BEGIN INSERT INTO counter VALUES (NULL); SET NEW.code = CONCAT('INV-2026-', LAST_INSERT_ID()); END");
+        site.insertDue();
+        site.run(1, "attach", site.invoice(YEARLY, "--strict-guard"));
+        site.insertDue();
+        assertThat(site.codes()).containsExactly("INV-2026-1", "INV-2026-2");
+    }
+
+    @Test
+    void storingANumberWaitsForNoOtherTenantsInvoice() throws Exception {
+        Site site = site("payments", "code varchar(40) NOT NULL DEFAULT ''");
+        site.insertOld("beta", 1);
+        site.apply(YEARLY, "--placeholder=''", "--strict-guard");
+        site.execute(INSERT + "(2, 'acme', 'open', '2026-01-02', '')");
+        try (Connection payment = DriverManager.getConnection(site.database());
+                Statement statement = payment.createStatement()) {
+            payment.setAutoCommit(false);
+            statement.execute("UPDATE invoice SET status = 'paid' WHERE id = 1");
+            site.execute(
+                    "SET innodb_lock_wait_timeout = 1, @nextval_numbering = 1",
+                    "UPDATE invoice SET code = 'INV-2026-1' WHERE id = 2");
+        }
+        assertThat(site.codes()).containsExactly("INV-2026-1", "INV-2026-1");
+        assertThat(site.run(1, "attach", site.option(), "--no-strict-guard"))
+                .contains("with binlog_format = MIXED");
+    }
+}
