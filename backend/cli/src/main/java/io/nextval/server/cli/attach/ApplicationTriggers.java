@@ -2,7 +2,6 @@ package io.nextval.server.cli.attach;
 
 import io.nextval.numbering.sql.catalog.Guard;
 import io.nextval.numbering.sql.catalog.TableCatalog.Field;
-import io.nextval.numbering.sql.catalog.TableCatalog.Relation;
 
 import org.jspecify.annotations.Nullable;
 
@@ -33,10 +32,6 @@ final class ApplicationTriggers {
             UNION SELECT 'rule', rulename, pg_get_ruledef(oid) FROM pg_rewrite \
             WHERE ev_class = to_regclass(%1$s) AND ev_enabled IN ('O', 'A') ORDER BY 2""";
 
-    private static final String MYSQL =
-            "SELECT 'trigger', trigger_name, CONCAT_WS(' ', action_timing, event_manipulation, ';', action_statement) FROM information_schema.triggers WHERE event_object_schema = %s AND event_object_table = %s ORDER BY 2";
-    private static final String SQLITE =
-            "SELECT type, name, sql FROM sqlite_master WHERE type = 'trigger' AND lower(tbl_name) = lower(%s) ORDER BY 2";
     private static final String POSTGRES_ROUTINES =
             """
             SELECT proname, CASE prosrc WHEN '' THEN pg_get_functiondef(p.oid) ELSE prosrc END \
@@ -78,20 +73,18 @@ final class ApplicationTriggers {
     ApplicationTriggers(Subject subject) throws SQLException {
         this.subject = subject;
         Dialect dialect = subject.dialect();
-        Relation relation = subject.catalog().relation();
-        String sql = SQLITE.formatted(dialect.literal(relation.name()));
         if (dialect instanceof PostgresDialect) {
-            sql = POSTGRES.formatted(dialect.literal(subject.table()));
-        } else if (dialect instanceof MySqlDialect mySql) {
-            sql = MYSQL.formatted(mySql.schema(relation), dialect.literal(relation.name()));
+            String sql = POSTGRES.formatted(dialect.literal(subject.table()));
+            subject.session()
+                    .rows(sql)
+                    .forEach(row -> all.add(new Code(row.get(0), row.get(1), row.get(2))));
+        } else {
+            dialect.triggers(subject)
+                    .forEach(each -> all.add(new Code("trigger", each.name(), each.source())));
         }
-        Map<String, String> routines = null;
-        for (List<String> row : subject.session().rows(sql)) {
-            if (Guard.Role.of(row.get(2)) == null) {
-                routines = routines == null ? routines() : routines;
-                all.add(new Code(row.get(0), row.get(1), withCalled(row.get(2), routines)));
-            }
-        }
+        all.removeIf(code -> Guard.Role.of(code.source) != null);
+        Map<String, String> routines = all.isEmpty() ? Map.of() : routines();
+        all.replaceAll(code -> new Code(code.kind, code.name, withCalled(code.source, routines)));
     }
 
     private Map<String, String> routines() throws SQLException {
@@ -138,11 +131,8 @@ final class ApplicationTriggers {
         for (Code code : all) {
             String problem = problem(code.source, isAttached, becomesStrict);
             if (problem != null) {
-                findings.add(
-                        findings.harms,
-                        "the %s %s %s".formatted(code.kind, code.name, problem),
-                        isAccepted,
-                        "--accept-triggers");
+                String finding = "the " + code.kind + ' ' + code.name + ' ' + problem;
+                findings.add(findings.harms, finding, isAccepted, "--accept-triggers");
             } else {
                 others.add(code.name);
             }

@@ -17,7 +17,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * One run of {@code nextval attach}. It judges all tables before it changes one, or the cluster.
@@ -120,13 +119,8 @@ public final class Attachment {
             boolean isSwitch = beginsSwitch || request.switches();
             applies =
                     request.applies()
-                            && Stream.concat(
-                                            Stream.of(findings),
-                                            tables.stream().map(TablePlan::findings))
-                                    .allMatch(
-                                            each ->
-                                                    each.harms.isEmpty()
-                                                            && (isSwitch || each.doubts.isEmpty()));
+                            && findings.allow(isSwitch)
+                            && tables.stream().allMatch(table -> table.findings().allow(isSwitch));
             for (TablePlan table : tables) {
                 table.reportIssuedElsewhere(table.counts());
             }
@@ -150,19 +144,20 @@ public final class Attachment {
     private void plan(CounterComparison comparison) throws SQLException {
         for (int i = 0; i < subjects.size(); i++) {
             RowCounts counts = comparison.numbers().counts(i);
+            Subject subject = subjects.get(i);
+            Report own =
+                    new Report(
+                            report.streams(),
+                            subjects.size() == 1 ? "" : ": " + subject.described());
             TablePlan table =
                     new TablePlan(
                             request,
                             request.tables().get(i),
-                            subjects.get(i),
+                            subject,
                             sequence,
                             counters,
                             counts,
-                            new Report(
-                                    report.streams(),
-                                    subjects.size() == 1
-                                            ? ""
-                                            : ": " + subjects.get(i).described()));
+                            own);
             if (table.beginsSwitch() && subjects.size() > 1) {
                 throw Subject.refusal(
                         table.subject().described(),
@@ -209,10 +204,8 @@ public final class Attachment {
     private List<Subject> inspectAgain() throws SQLException {
         List<Subject> now = new ArrayList<>();
         for (Subject subject : subjects) {
-            now.add(
-                    Subject.inspect(
-                            subject.session(),
-                            Subject.withKey(subject.described(), subject.keySql())));
+            InvoiceTable keyed = subject.described().withKey(subject.keySql());
+            now.add(Subject.inspect(subject.session(), keyed));
         }
         return now;
     }
@@ -237,12 +230,13 @@ public final class Attachment {
                 counters.cluster().execute(statement);
             }
         }
-        long moved = -1;
+        List<?> moved = List.of();
         long withheld = 0;
         TablePlan mistaken = null;
         for (Advance advance : comparison.advances()) {
-            TablePlan table = tables.get(advance.table());
-            if (advance.counter() == moved) {
+            TablePlan table = tables.get(advance.row().table());
+            List<?> counter = List.of(advance.row().series(), advance.row().period());
+            if (counter.equals(moved)) {
                 continue;
             }
             if (table.isTakenOver()) {
@@ -253,10 +247,10 @@ public final class Attachment {
                 // The row may have got another series or date since it was numbered.
                 out.accept(
                         "-- Check this row first: id %s. %s;"
-                                .formatted(advance.id(), counters.statement(advance)));
+                                .formatted(advance.row().id(), counters.statement(advance)));
                 withheld++;
             } else {
-                moved = advance.counter();
+                moved = counter;
                 out.accept(counters.statement(advance) + ';');
                 if (applies) {
                     counters.run(advance);
@@ -294,8 +288,7 @@ public final class Attachment {
         } else if (!warnings.isEmpty()) {
             report.line("The changes above were made. The findings need your attention.");
         } else {
-            tables.forEach(
-                    table -> report.line("The " + table.subject().described() + " is attached."));
+            subjects.forEach(each -> report.line("The " + each.described() + " is attached."));
         }
         return warnings.isEmpty() ? StartupException.EXIT_OK : StartupException.EXIT_FAILURE;
     }

@@ -105,7 +105,7 @@ final class ConstraintCatalog {
         return generated;
     }
 
-    private boolean dependsOnNumber(String sql) {
+    boolean dependsOnNumber(String sql) {
         return catalog.mentioned(sql).stream()
                 .anyMatch(field -> field.equals(subject.number()) || generated.containsKey(field));
     }
@@ -113,11 +113,8 @@ final class ConstraintCatalog {
     private void addGenerated(@Nullable Field field, @Nullable String sql) {
         if (field != null && sql != null && dependsOnNumber(sql)) {
             generated.put(field, sql);
-            all.add(
-                    field.isNullable()
-                            ? new Constraint(field.name(), Kind.VALUE, sql)
-                            : new Constraint(
-                                    field.name(), Kind.CONDITION, '(' + sql + ") IS NOT NULL"));
+            Kind kind = field.isNullable() ? Kind.VALUE : Kind.CONDITION;
+            all.add(new Constraint(field.name(), kind, '(' + sql + ") IS NOT NULL"));
         }
     }
 
@@ -134,12 +131,8 @@ final class ConstraintCatalog {
                     all.add(new Constraint(index.name(), Kind.VALUE, value));
                 }
                 if (dependsOnNumber(part)) {
-                    terms.add(
-                            '('
-                                    + part
-                                    + (index.equatesNulls()
-                                            ? ") IS NULL OR 1 = 1"
-                                            : ") IS NOT NULL"));
+                    String test = index.equatesNulls() ? ") IS NULL OR 1 = 1" : ") IS NOT NULL";
+                    terms.add('(' + part + test);
                 }
             }
         }
@@ -153,12 +146,9 @@ final class ConstraintCatalog {
     /** Whether any two rows differ in the other columns of an index anyway. */
     private boolean hasUniquePart(Index index, Relation leaf) {
         return leaf.indexes().stream()
-                .anyMatch(
-                        other ->
-                                other.isUnique()
-                                        && other.predicate().isEmpty()
-                                        && !dependsOnNumber(String.join(", ", other.parts()))
-                                        && index.parts().containsAll(other.parts()));
+                .filter(other -> other.isUnique() && other.predicate().isEmpty())
+                .filter(other -> !dependsOnNumber(String.join(", ", other.parts())))
+                .anyMatch(other -> index.parts().containsAll(other.parts()));
     }
 
     /** Reads one column or constraint of a CREATE TABLE. */

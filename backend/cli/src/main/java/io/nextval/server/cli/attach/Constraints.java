@@ -86,11 +86,8 @@ final class Constraints {
         if (!rows.shape().storesText()) {
             return Long.toString(counters.rank(rank));
         }
-        String sql =
-                "SELECT %s FROM %s"
-                        .formatted(
-                                rows.queries().columns(false),
-                                newest(rows.description().isFinal(), 1));
+        String from = newest(rows.description().isFinal(), 1);
+        String sql = "SELECT " + rows.queries().columns(false) + " FROM " + from;
         List<Document> newest =
                 rows.queries().select(subject.session().connection(), sql, List.of(), 0);
         String text = counters.text(rank, newest.isEmpty() ? Document.of("", null) : newest.get(0));
@@ -118,13 +115,8 @@ final class Constraints {
         try {
             Set<String> real = results(sql, subject.blank(), newest(subject.isFinal(), ROWS));
             Set<String> unknown = results(withoutNullTests(sql), subject.blank(), unknownRow);
-            Set<String> numbered =
-                    number == null
-                            ? Set.of()
-                            : results(
-                                    sql,
-                                    number,
-                                    isAlone ? unknownRow : newest(subject.isFinal(), 1));
+            String next = isAlone ? unknownRow : newest(subject.isFinal(), 1);
+            Set<String> numbered = number == null ? Set.of() : results(sql, number, next);
             boolean holdsAlways =
                     unknown.contains(TRUE) && !(real.isEmpty() && HIDES_NULL.matcher(sql).find());
             boolean fails = real.contains(FALSE) || (isAlone && unknown.contains(FALSE));
@@ -160,17 +152,11 @@ final class Constraints {
 
     /** Makes it unknown whether the other columns are NULL. */
     private String withoutNullTests(String sql) {
-        return NULL_TEST
-                .matcher(sql)
-                .replaceAll(
-                        test -> {
-                            Field field = subject.catalog().field(test.group(1));
-                            return field == null
-                                            || field.equals(subject.number())
-                                            || catalog.generated().containsKey(field)
-                                    ? "$0"
-                                    : "$1 = $1";
-                        });
+        return NULL_TEST.matcher(sql).replaceAll(test -> isOther(test.group(1)) ? "$1 = $1" : "$0");
+    }
+
+    private boolean isOther(String column) {
+        return subject.catalog().field(column) != null && !catalog.dependsOnNumber(column);
     }
 
     private String newest(String condition, int count) {
@@ -194,14 +180,11 @@ final class Constraints {
             }
         }
         rows.append(" FROM ").append(from);
-        generated.forEach(
-                (field, sql) ->
-                        rows.insert(
-                                        0,
-                                        "SELECT %s.*, %s AS %s FROM ("
-                                                .formatted(subject.alias(), sql, quoted(field)))
-                                .append(") AS ")
-                                .append(subject.alias()));
+        for (Map.Entry<Field, String> each : generated.entrySet()) {
+            String column = each.getValue() + " AS " + quoted(each.getKey());
+            rows.insert(0, "SELECT " + subject.alias() + ".*, " + column + " FROM (");
+            rows.append(") AS ").append(subject.alias());
+        }
         String query =
                 "SELECT DISTINCT CASE WHEN (%1$s) THEN 1 WHEN NOT (%1$s) THEN 0 ELSE 2 END FROM (%2$s) AS %3$s"
                         .formatted(condition, rows, subject.alias());

@@ -18,6 +18,7 @@ import io.nextval.sql.model.SequenceDefinition;
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -27,7 +28,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Consumer;
-import java.util.stream.StreamSupport;
 
 /**
  * Compares the counters of a sequence with the numbers in its tables. It sorts both on the disk, so
@@ -40,10 +40,24 @@ public final class CounterComparison implements AutoCloseable {
     private static final String MOVE_FORWARD =
             "Run nextval attach to move the counters forward before you start the numbering";
 
+    private static final Codec<Advance> ADVANCES =
+            new Codec<>() {
+                @Override
+                public void write(ByteBuffer out, Advance advance) {
+                    TableNumbers.CODEC.write(out, advance.row());
+                    out.put((byte) (advance.exists() ? 1 : 0));
+                }
+
+                @Override
+                public Advance read(ByteBuffer in) {
+                    return new Advance(TableNumbers.CODEC.read(in), in.get() == 1);
+                }
+            };
+
     private final Counters counters;
     private final TableNumbers numbers;
     private final boolean readsHistory;
-    private final SpillFile<List<String>> advances = new SpillFile<>(Codec.ROW);
+    private final SpillFile<Advance> advances = new SpillFile<>(ADVANCES);
     private final Tally behind = new Tally();
     private final Tally ahead = new Tally();
     private final Tally gaps = new Tally();
@@ -62,6 +76,11 @@ public final class CounterComparison implements AutoCloseable {
     public record Repeat(
             String series, int period, long number, String text, String id, String outsideId) {}
 
+    private CounterComparison(
+            Connection cluster, SequenceName sequence, SequenceDefinition definition) {
+        this(new Counters(new Session(cluster), sequence, definition), false);
+    }
+
     private CounterComparison(Counters counters, boolean readsHistory) {
         this.counters = counters;
         this.numbers = new TableNumbers(counters);
@@ -75,9 +94,7 @@ public final class CounterComparison implements AutoCloseable {
             SequenceDefinition definition,
             List<SqlTable> tables)
             throws SQLException {
-        try (CounterComparison comparison =
-                new CounterComparison(
-                        new Counters(new Session(cluster), sequence, definition), false)) {
+        try (CounterComparison comparison = new CounterComparison(cluster, sequence, definition)) {
             comparison.compare(tables, true);
             List<String> warnings = new ArrayList<>(comparison.behind(MOVE_FORWARD));
             // Without the secret, no scrambled text shows its number.
@@ -95,9 +112,7 @@ public final class CounterComparison implements AutoCloseable {
             SequenceDefinition definition,
             SqlTable table)
             throws SQLException {
-        try (CounterComparison comparison =
-                new CounterComparison(
-                        new Counters(new Session(cluster), sequence, definition), false)) {
+        try (CounterComparison comparison = new CounterComparison(cluster, sequence, definition)) {
             comparison.compare(List.of(table), true);
             return comparison.behind(MOVE_FORWARD);
         }
@@ -110,9 +125,8 @@ public final class CounterComparison implements AutoCloseable {
             List<InvoiceTable> tables,
             Consumer<Repeat> sink)
             throws IOException, SQLException {
-        Counters counters =
-                new Counters(new Session(cluster), tables.get(0).sequenceName(), definition);
-        try (CounterComparison comparison = new CounterComparison(counters, false)) {
+        SequenceName sequence = tables.get(0).sequenceName();
+        try (CounterComparison comparison = new CounterComparison(cluster, sequence, definition)) {
             comparison.repeats = sink;
             for (InvoiceTable table : tables) {
                 try (Session session = new Session(table.database().connect())) {
@@ -187,14 +201,9 @@ public final class CounterComparison implements AutoCloseable {
 
         /** A counter's position sorts before its rows. */
         Walk(Item first) {
-            this.position =
-                    first.isRow()
-                            ? new Position(
-                                    first.series(),
-                                    first.period(),
-                                    counters.origin(),
-                                    Long.MIN_VALUE)
-                            : first.position();
+            Position fresh =
+                    new Position(first.series(), first.period(), counters.origin(), Long.MIN_VALUE);
+            this.position = first.isRow() ? fresh : first.position();
             this.accounts = counters.new Accounts(position);
         }
 
@@ -237,14 +246,10 @@ public final class CounterComparison implements AutoCloseable {
         void addOutside(Item row) throws SQLException {
             lastOutside = row;
             if (last != null && last.rank() == row.rank() && drawn(row) != null) {
+                long number = counters.rank(row.rank());
                 repeats.accept(
                         new Repeat(
-                                row.series(),
-                                row.period(),
-                                counters.rank(row.rank()),
-                                row.text(),
-                                id(last),
-                                id(row)));
+                                row.series(), row.period(), number, row.text(), id(last), id(row)));
             }
         }
 
@@ -298,23 +303,11 @@ public final class CounterComparison implements AutoCloseable {
                 outside.add(() -> name() + "id " + id(other) + " has " + other.text());
             }
             if (row != null && row.rank() - position.last() >= counters.step()) {
-                behind.add(
-                        () ->
-                                "%sid %s has %s, but the next number is %s"
-                                        .formatted(name(), id(row), row.text(), next()));
-                List<Item> greatestFirst = new ArrayList<>(beyond.values());
-                greatestFirst.sort(Comparator.comparingLong(Item::rank).reversed());
-                for (Item each : greatestFirst) {
-                    advances.add(
-                            List.of(
-                                    each.series(),
-                                    Integer.toString(each.day()),
-                                    Boolean.toString(hasMoved()),
-                                    Long.toString(each.rank()),
-                                    each.id(),
-                                    Integer.toString(each.table()),
-                                    Long.toString(behind.count())));
-                }
+                String example = name() + "id " + id(row) + " has " + row.text();
+                behind.add(() -> example + ", but the next number is " + next());
+                beyond.values().stream()
+                        .sorted(Comparator.comparingLong(Item::rank).reversed())
+                        .forEach(each -> advances.add(new Advance(each, hasMoved())));
                 return;
             }
             long greatest =
@@ -387,26 +380,14 @@ public final class CounterComparison implements AutoCloseable {
 
     /** The moves of one counter follow each other, and the greatest is the first. */
     Iterable<Advance> advances() {
-        return () ->
-                StreamSupport.stream(advances.spliterator(), false)
-                        .map(
-                                row ->
-                                        new Advance(
-                                                row.get(0),
-                                                Integer.parseInt(row.get(1)),
-                                                Boolean.parseBoolean(row.get(2)),
-                                                Long.parseLong(row.get(3)),
-                                                row.get(4),
-                                                Integer.parseInt(row.get(5)),
-                                                Long.parseLong(row.get(6))))
-                        .iterator();
+        return advances;
     }
 
     /** Whether the cluster has given this row its number under an inferred key, in any counter. */
     boolean isDrawn(Advance advance) throws SQLException {
-        return counters.inferredKeysOf(advance.rank()).stream()
+        return counters.inferredKeysOf(advance.row().rank()).stream()
                 .map(RowKey::id)
-                .anyMatch(advance.id()::equalsIgnoreCase);
+                .anyMatch(advance.row().id()::equalsIgnoreCase);
     }
 
     long countersBehind() {
@@ -431,17 +412,12 @@ public final class CounterComparison implements AutoCloseable {
 
     List<String> behind(String remedy) {
         return behind.report(
-                "counters of "
-                        + counters.sequence().readable()
-                        + " that are behind the table, and would give a number again",
-                remedy);
+                countersThat("are behind the table, and would give a number again"), remedy);
     }
 
     List<String> ahead() {
         return ahead.report(
-                "counters of "
-                        + counters.sequence().readable()
-                        + " that are ahead of the table, without accounts that explain it",
+                countersThat("are ahead of the table, without accounts that explain it"),
                 "Unless another table has these numbers, they are a gap. Move a counter that has no accounts back with setval, and otherwise record each number with void. If they are the margin of a restore, run nextval reconcile instead; see docs/reference/attach.md#existing-numbers");
     }
 
@@ -454,12 +430,16 @@ public final class CounterComparison implements AutoCloseable {
         String name = counters.sequence().readable();
         Tally tally = hasRows ? leftAhead : withoutRows;
         return tally.report(
-                "counters of " + name + " that an earlier takeover has left ahead of the table",
+                countersThat("an earlier takeover has left ahead of the table"),
                 "If another table has the numbers between, give its table file too"
                         + (tally.count() == 0 || counters.hasDrawn()
                                 ? ""
                                 : ". Otherwise they would be a gap. The sequence has issued no number, so to start again, run ALTER SEQUENCE %1$s NO PROTECTED; DROP SEQUENCE %1$s, and repeat this command with all its tables and --sequence-options"
                                         .formatted(name)));
+    }
+
+    private String countersThat(String what) {
+        return "counters of " + counters.sequence().readable() + " that " + what;
     }
 
     List<String> outside() {

@@ -31,18 +31,8 @@ record Counters(Session cluster, SequenceName sequence, SequenceDefinition defin
      * The move of a counter to the greatest number in one table.
      *
      * @param exists whether the counter has moved before
-     * @param id that of the row with this number
-     * @param table the index of its table
-     * @param counter is the same in all moves of one counter
      */
-    record Advance(
-            String series,
-            int day,
-            boolean exists,
-            long rank,
-            String id,
-            int table,
-            long counter) {}
+    record Advance(TableNumbers.Item row, boolean exists) {}
 
     private static final int COUNTERS_PAGE = 50_000;
     private static final int ACCOUNTS_PAGE = 2_000;
@@ -104,16 +94,12 @@ record Counters(Session cluster, SequenceName sequence, SequenceDefinition defin
                                     ? names()
                                     : List.of(sequence.schema(), sequence.name(), from));
             for (List<String> row : page) {
+                int period =
+                        row.get(1).isEmpty() ? Days.NONE : Days.of(LocalDate.parse(row.get(1)));
+                long forgotten =
+                        row.get(4).isEmpty() ? Long.MIN_VALUE : rank(Long.parseLong(row.get(4)));
                 sink.accept(
-                        new Position(
-                                row.get(0),
-                                row.get(1).isEmpty()
-                                        ? Days.NONE
-                                        : Days.of(LocalDate.parse(row.get(1))),
-                                last(row.get(2), row.get(3)),
-                                row.get(4).isEmpty()
-                                        ? Long.MIN_VALUE
-                                        : rank(Long.parseLong(row.get(4)))));
+                        new Position(row.get(0), period, last(row.get(2), row.get(3)), forgotten));
             }
             if (page.size() < COUNTERS_PAGE || page.get(page.size() - 1).get(0).equals(from)) {
                 return;
@@ -133,20 +119,21 @@ record Counters(Session cluster, SequenceName sequence, SequenceDefinition defin
     /** The statement of a takeover, as the user would write it. */
     String statement(Advance advance) {
         return statement(
-                Long.toString(rank(advance.rank())),
-                PostgresDialect.escaped(advance.series(), SqlQuotes.literal(advance.series())),
-                "'" + Days.text(advance.day()) + "'");
+                Long.toString(rank(advance.row().rank())),
+                PostgresDialect.escaped(
+                        advance.row().series(), SqlQuotes.literal(advance.row().series())),
+                "'" + Days.text(advance.row().day()) + "'");
     }
 
     /** Uses parameters, so that the cluster compiles one statement for all counters. */
     void run(Advance advance) throws SQLException {
         List<Object> values = new ArrayList<>();
-        values.add(rank(advance.rank()));
+        values.add(rank(advance.row().rank()));
         if (definition.numbering().series()) {
-            values.add(advance.series());
+            values.add(advance.row().series());
         }
         if (definition.numbering().needsDate()) {
-            values.add(Days.text(advance.day()));
+            values.add(Days.text(advance.row().day()));
         }
         List<List<String>> unused = cluster.rows(statement("?", "?", "?"), values);
     }
@@ -253,19 +240,15 @@ record Counters(Session cluster, SequenceName sequence, SequenceDefinition defin
             }
             values.add(rank(rank));
             String sql =
-                    "SELECT number, last_number, state, reason, coalesce(key, last_key) FROM nextval.numbers"
-                            + OF_SEQUENCE
-                            + (counter.series.isEmpty() ? "" : " AND series = ?")
-                            + (counter.period == Days.NONE
-                                    ? ""
-                                    : " AND period_start = DATE '"
-                                            + Days.text(counter.period)
-                                            + "'")
-                            + (ascends
-                                    ? " AND last_number >= ? ORDER BY number"
-                                    : " AND last_number <= ? ORDER BY number DESC")
-                            + " LIMIT "
-                            + ACCOUNTS_PAGE;
+                    "SELECT number, last_number, state, reason, coalesce(key, last_key) FROM nextval.numbers";
+            sql += OF_SEQUENCE + (counter.series.isEmpty() ? "" : " AND series = ?");
+            if (counter.period != Days.NONE) {
+                sql += " AND period_start = DATE '" + Days.text(counter.period) + "'";
+            }
+            sql +=
+                    " AND last_number "
+                            + (ascends ? ">= ? ORDER BY number" : "<= ? ORDER BY number DESC");
+            sql += " LIMIT " + ACCOUNTS_PAGE;
             for (List<String> row : cluster.rows(sql, values)) {
                 page.add(
                         new Entry(

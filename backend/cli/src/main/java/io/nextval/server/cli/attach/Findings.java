@@ -14,6 +14,14 @@ final class Findings {
     /** The limits of the set-up, and what the user has accepted. */
     final Set<String> notes = new LinkedHashSet<>();
 
+    /** Whether the user has made the guard strict, because no index can keep the numbers unique. */
+    boolean acceptsNoIndex;
+
+    /** Whether the run may change anything. */
+    boolean allow(boolean isSwitch) {
+        return harms.isEmpty() && (isSwitch || doubts.isEmpty());
+    }
+
     /** Adds a finding to the harms or the doubts, or to the notes if its option was given. */
     void add(Set<String> kind, String finding, boolean isAccepted, String option) {
         (isAccepted ? notes : kind)

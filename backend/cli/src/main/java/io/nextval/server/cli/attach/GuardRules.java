@@ -68,32 +68,21 @@ record GuardRules(Subject subject, boolean fillsKeys) {
         JdbcColumns columns = subject.columns();
         String key = subject.keySql();
         List<Refusal> all = new ArrayList<>();
-        all.add(
-                new Refusal(
-                        all(
-                                is(OLD_HAS_KEY),
-                                is(NEW_HAS_KEY),
-                                dialect.keysDiffer(subject.key(), "NEW." + key, "OLD." + key)),
-                        "a row keeps its key"));
-        String number = columns.number();
-        all.add(
-                ofNumbered(
-                        all(
-                                is(NEW_HAS_NUMBER),
-                                dialect.differExactly("NEW." + number, "OLD." + number)),
-                        "number"));
+        String isOther = dialect.keysDiffer(subject.key(), "NEW." + key, "OLD." + key);
+        all.add(new Refusal(all(is(OLD_HAS_KEY), is(NEW_HAS_KEY), isOther), "a row keeps its key"));
+        isOther = dialect.differExactly("NEW." + columns.number(), "OLD." + columns.number());
+        all.add(ofNumbered(all(is(NEW_HAS_NUMBER), isOther), "number"));
         if (columns.series() != null) {
             all.add(ofNumbered(changes(columns.series()), "series"));
         }
         if (columns.date() != null) {
             Field date = stored(columns.date());
-            all.add(
-                    ofNumbered(
-                            date == null
-                                    ? changes(columns.date())
-                                    : dialect.differInTime(
-                                            date, "NEW." + columns.date(), "OLD." + columns.date()),
-                            "date"));
+            String sql = columns.date();
+            String differs =
+                    date == null
+                            ? changes(sql)
+                            : dialect.differInTime(date, "NEW." + sql, "OLD." + sql);
+            all.add(ofNumbered(differs, "date"));
         }
         if (subject.hasScope()) {
             all.add(ofNumbered(fails("NEW", columns.where()), "sequence"));
@@ -107,13 +96,8 @@ record GuardRules(Subject subject, boolean fillsKeys) {
         List<Loss> all = new ArrayList<>();
         String key = subject.keySql();
         if (subject.dialect() instanceof SqliteDialect) { // a procedure restores it in any case
-            all.add(
-                    new Loss(
-                            key,
-                            all(
-                                    "NOT " + is(NEW_HAS_KEY),
-                                    "OLD." + key + " IS NOT NULL",
-                                    changes(key))));
+            String isErased = all("NOT " + is(NEW_HAS_KEY), "OLD." + key + " IS NOT NULL");
+            all.add(new Loss(key, all(isErased, changes(key))));
         }
         all.add(new Loss(columns.number(), all(is(OLD_IS_NUMBERED), "NOT " + is(NEW_HAS_NUMBER))));
         // A due row may have drawn its number for this date already.
@@ -121,29 +105,20 @@ record GuardRules(Subject subject, boolean fillsKeys) {
             String isErased = "NEW.%1$s IS NULL AND OLD.%1$s IS NOT NULL".formatted(columns.date());
             boolean isAlwaysFinal =
                     !subject.hasScope() && columns.when().equals(TableDescription.ALL);
-            all.add(
-                    new Loss(
-                            columns.date(),
-                            isAlwaysFinal
-                                    ? isErased
-                                    : all(
-                                            isErased,
-                                            "(%s\n      OR %s)"
-                                                    .formatted(
-                                                            is(OLD_IS_NUMBERED),
-                                                            holds("OLD", subject.isFinal())))));
+            String isDue =
+                    '('
+                            + is(OLD_IS_NUMBERED)
+                            + "\n      OR "
+                            + holds("OLD", subject.isFinal())
+                            + ')';
+            all.add(new Loss(columns.date(), isAlwaysFinal ? isErased : all(isErased, isDue)));
         }
         // The numbering has stored the spelling of the counter, which a stale object does not have.
         String series = columns.series();
         if (series != null && stored(series) != null) {
-            all.add(
-                    new Loss(
-                            series,
-                            all(
-                                    is(OLD_IS_NUMBERED),
-                                    "NEW.%1$s = OLD.%1$s".formatted(series),
-                                    subject.dialect()
-                                            .differExactly("NEW." + series, "OLD." + series))));
+            String isSame = "NEW." + series + " = OLD." + series;
+            String isRespelled = subject.dialect().differExactly("NEW." + series, "OLD." + series);
+            all.add(new Loss(series, all(is(OLD_IS_NUMBERED), isSame, isRespelled)));
         }
         return all;
     }
@@ -158,21 +133,16 @@ record GuardRules(Subject subject, boolean fillsKeys) {
     String procedure(
             String block, String declaration, String assignment, UnaryOperator<String> refuse) {
         StringBuilder declarations = new StringBuilder();
-        conditions()
-                .forEach(
-                        (name, sql) ->
-                                declarations.append(
-                                        declaration.formatted(
-                                                name,
-                                                sql.length() < 40 ? ' ' + sql : "\n  " + sql)));
+        for (Map.Entry<String, String> each : conditions().entrySet()) {
+            String space = each.getValue().length() < 40 ? " " : "\n  ";
+            declarations.append(declaration.formatted(each.getKey(), space + each.getValue()));
+        }
         StringBuilder text = new StringBuilder();
         String rule = "IF %s THEN\n%sEND IF;\n";
+        String set = rule.formatted("%s", "  " + assignment + '\n');
         BiConsumer<String, String> restore =
                 (condition, column) ->
-                        text.append(
-                                rule.formatted(
-                                        condition,
-                                        assignment.formatted(column, "OLD." + column).indent(2)));
+                        text.append(set.formatted(condition, column, "OLD." + column));
         losses().forEach(loss -> restore.accept(loss.condition, loss.column));
         for (Refusal refusal : refusals()) {
             text.append(rule.formatted(refusal.condition, refuse.apply(refusal.rule).indent(2)));
@@ -181,10 +151,8 @@ record GuardRules(Subject subject, boolean fillsKeys) {
         String key = subject.keySql();
         restore.accept(OLD_HAS_KEY + " OR NOT " + NEW_HAS_KEY, key);
         if (fillsKeys) {
-            text.append(
-                    rule.formatted(
-                            all("NOT " + OLD_HAS_KEY, "NOT " + NEW_HAS_KEY, entersScope()),
-                            assignment.formatted(key, subject.newKey()).indent(2)));
+            String enters = all("NOT " + OLD_HAS_KEY, "NOT " + NEW_HAS_KEY, entersScope());
+            text.append(set.formatted(enters, key, subject.newKey()));
         }
         String date = subject.columns().date();
         Field ofDate = date == null ? null : stored(date);

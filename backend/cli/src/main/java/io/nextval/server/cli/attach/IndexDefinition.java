@@ -12,12 +12,8 @@ import java.util.List;
 record IndexDefinition(boolean isUnique, List<String> parts, String predicate, boolean isPlain) {
     /** The statement in the syntax of PostgreSQL and SQLite. */
     String create(String name, String table) {
-        return "CREATE %sINDEX %s ON %s (%s)%s"
-                .formatted(
-                        isUnique ? "UNIQUE " : "",
-                        name,
-                        table,
-                        String.join(", ", parts),
-                        predicate.isEmpty() ? "" : " WHERE " + predicate);
+        String create = isUnique ? "CREATE UNIQUE INDEX " : "CREATE INDEX ";
+        String where = predicate.isEmpty() ? "" : " WHERE " + predicate;
+        return create + name + " ON " + table + " (" + String.join(", ", parts) + ')' + where;
     }
 }

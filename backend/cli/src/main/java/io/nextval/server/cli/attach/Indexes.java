@@ -13,10 +13,14 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Plans the three indexes of a table, and reuses those that it has. One thread. */
 final class Indexes {
+    private static final String TOO_STRICT =
+            "the unique index %s would refuse a number that another series or period also has. Drop it or its constraint, or give the sequence a FORMAT that shows both";
+
     private final Subject subject;
     private final TableCatalog catalog;
     private final Dialect dialect;
@@ -25,8 +29,6 @@ final class Indexes {
     private final Findings findings;
     private final List<Step> steps = new ArrayList<>();
     private final List<String> wayBack = new ArrayList<>();
-
-    private boolean lacksUniqueIndex;
 
     private interface Source {
         /** Returns null if the index cannot be built. */
@@ -56,10 +58,6 @@ final class Indexes {
         return steps;
     }
 
-    boolean lacksUniqueIndex() {
-        return lacksUniqueIndex;
-    }
-
     /** Drops the command's indexes, as they will be after the steps. */
     List<String> wayBack() {
         return wayBack;
@@ -84,20 +82,19 @@ final class Indexes {
     /** Returns the index that a trigger must stand in for; null if there is none. */
     @Nullable IndexDefinition ofNumber(UniqueNumbers unique, Request.Accepted accepted)
             throws SQLException {
-        catalog.leaves().stream()
-                .flatMap(leaf -> leaf.indexes().stream())
-                .filter(index -> rules.isOnNumber(index) && unique.isTooStrict(index))
-                .forEach(
-                        index ->
-                                findings.addOfConstraint(
-                                        findings.doubts,
-                                        "the unique index %s would refuse a number that another series or period also has. Drop it or its constraint, or give the sequence a FORMAT that shows both"
-                                                .formatted(index.name()),
-                                        index.name(),
-                                        accepted));
+        for (Index index :
+                catalog.leaves().stream().flatMap(leaf -> leaf.indexes().stream()).toList()) {
+            if (rules.isOnNumber(index) && unique.isTooStrict(index)) {
+                findings.addOfConstraint(
+                        findings.doubts,
+                        TOO_STRICT.formatted(index.name()),
+                        index.name(),
+                        accepted);
+            }
+        }
         IndexDefinition plain = unique.definition();
         if (plain == null) {
-            lacksUniqueIndex = true;
+
             return null;
         }
         Wanted wanted =
@@ -141,11 +138,10 @@ final class Indexes {
         return unique.dependsOnSession(plain)
                 || (mySql.isMariaDb()
                         && all.stream().noneMatch(index -> isCurrent(index, wanted))
-                        && !(plain.isPlain() && isPlain(wanted.source.get())));
-    }
-
-    private static boolean isPlain(@Nullable IndexDefinition index) {
-        return index != null && index.isPlain();
+                        && !(plain.isPlain()
+                                && Optional.ofNullable(wanted.source.get())
+                                        .filter(IndexDefinition::isPlain)
+                                        .isPresent()));
     }
 
     private static boolean isCurrent(Index index, Wanted wanted) {
@@ -224,7 +220,7 @@ final class Indexes {
                     .noneMatch(wanted.serves)) {
                 definition = definition == null ? wanted.source.get() : definition;
                 if (definition == null) {
-                    lacksUniqueIndex = true;
+
                     return;
                 }
                 String name = names.free(leaf, wanted.role + wanted.version);

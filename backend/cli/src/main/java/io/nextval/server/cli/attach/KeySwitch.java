@@ -1,5 +1,6 @@
 package io.nextval.server.cli.attach;
 
+import io.nextval.numbering.sql.SqlTable;
 import io.nextval.numbering.Document;
 import io.nextval.numbering.DocumentTable;
 import io.nextval.numbering.RowKey;
@@ -18,17 +19,12 @@ final class KeySwitch {
     /** Finds a table whose only numbers were drawn, but have not been stored yet. */
     static boolean hasOpenNumber(Subject subject, Counters counters) throws SQLException {
         String name = subject.catalog().relation().name().toLowerCase(Locale.ROOT);
+        SqlTable rows = subject.rows();
         for (RowKey key : counters.openInferredKeys()) {
-            Object id =
-                    key.name().toLowerCase(Locale.ROOT).contains(name)
-                            ? subject.rows().id(key.id())
-                            : null;
+            boolean mayBeOwn = key.name().toLowerCase(Locale.ROOT).contains(name);
+            Object id = mayBeOwn ? rows.id(key.id()) : null;
             if (id != null
-                    && subject
-                            .rows()
-                            .read(List.of(id), DocumentTable.Freshness.ANY)
-                            .values()
-                            .stream()
+                    && rows.read(List.of(id), DocumentTable.Freshness.ANY).values().stream()
                             .anyMatch(Document::isDue)) {
                 return true;
             }
@@ -66,18 +62,13 @@ final class KeySwitch {
     /** Returns how many due rows still lack a key when the patience ends. */
     static String awaitRowsWithoutKey(Subject subject, Duration patience)
             throws SQLException, InterruptedException {
-        String sql =
-                "SELECT count(*) FROM %s WHERE %s AND %s AND %s"
-                        .formatted(
-                                subject.table(),
-                                subject.description().lacksNumber(),
-                                subject.isFinal(),
-                                subject.dialect().lacksKey(subject.key(), subject.keySql()));
+        String rows = subject.description().lacksNumber() + " AND " + subject.isFinal();
+        rows += " AND " + subject.dialect().lacksKey(subject.key(), subject.keySql());
         long begin = System.nanoTime();
-        String left = subject.session().rows(sql).get(0).get(0);
+        String left = subject.count(rows);
         while (!left.equals("0") && System.nanoTime() - begin < patience.toNanos()) {
             Thread.sleep(POLL_MILLIS);
-            left = subject.session().rows(sql).get(0).get(0);
+            left = subject.count(rows);
         }
         return left;
     }

@@ -28,9 +28,6 @@ final class Migration {
 
     private final List<String> onlineWayBack = new ArrayList<>();
     private boolean changesGuard;
-    private boolean hasUniqueCheck;
-    private boolean hadUniqueCheck;
-    private boolean lacksUniqueIndex;
 
     /**
      * What a table is to have.
@@ -84,15 +81,19 @@ final class Migration {
                         accepted);
         indexes.ofDueRows();
         steps.addAll(indexes.steps());
-        lacksUniqueIndex = indexes.lacksUniqueIndex();
-        hadUniqueCheck = triggers.has(Guard.Role.UNIQUE);
-        hasUniqueCheck = checked != null && !aim.isStrict;
+
+        boolean hasUniqueCheck = checked != null && !aim.isStrict;
         strictGuard.addAll(triggers.strictGuard(aim.isStrict));
         // A strict guard makes the check needless, once it exists.
         (aim.isStrict ? strictGuard : steps).addAll(triggers.uniqueCheck(checked, hasUniqueCheck));
         if (hasUniqueCheck) {
             findings.notes.add(
                     "a trigger keeps the numbers unique, because an index would need a virtual column that harms this table. It cannot see a number that another transaction is writing. See docs/reference/attach.md#the-migration");
+            if (subject.session().holds("@@log_bin AND @@global.binlog_format = 'MIXED'")) {
+                (triggers.has(Guard.Role.UNIQUE) ? findings.notes : findings.harms)
+                        .add(
+                                "with binlog_format = MIXED, the trigger that keeps the numbers unique locks other invoices, and can deadlock with the application. Add --strict-guard, which needs no such trigger, or set binlog_format to ROW");
+            }
         }
         record.addAll(triggers.takeover(aim.takeover));
         briefWayBack.addAll(0, triggers.wayBack());
@@ -121,27 +122,9 @@ final class Migration {
         return record;
     }
 
-    List<Step> all() {
-        return Stream.of(steps, strictGuard, record).flatMap(List::stream).toList();
-    }
-
     /** The steps that can affect the application's writes. */
     List<Step> effective() {
         return Stream.concat(steps.stream(), strictGuard.stream()).toList();
-    }
-
-    /** Whether a trigger will stand in for the unique index of the numbers. */
-    boolean hasUniqueCheck() {
-        return hasUniqueCheck;
-    }
-
-    boolean hadUniqueCheck() {
-        return hadUniqueCheck;
-    }
-
-    /** Whether no index can keep the numbers unique. */
-    boolean lacksUniqueIndex() {
-        return lacksUniqueIndex;
     }
 
     boolean changesGuard() {
@@ -150,11 +133,11 @@ final class Migration {
 
     private void addColumn() {
         if (!subject.hasKeyColumn()) {
+            String purpose =
+                    "The key says which document a row is. Without a default, adding it rewrites no row.";
             steps.add(
                     dialect.addColumn(
-                            "The key says which document a row is. Without a default, adding it rewrites no row.",
-                            subject.table(),
-                            subject.keySql() + ' ' + dialect.keyType()));
+                            purpose, subject.table(), subject.keySql() + ' ' + dialect.keyType()));
         }
     }
 
@@ -187,22 +170,16 @@ final class Migration {
                 && !subject.hasRow(condition + " AND " + lacksKey)) {
             return;
         }
-        StringBuilder update =
-                new StringBuilder(
-                        "UPDATE %s SET %s = %s"
-                                .formatted(subject.table(), subject.keySql(), subject.newKey()));
+        StringBuilder update = new StringBuilder("UPDATE " + subject.table());
+        update.append(" SET ").append(subject.keySql()).append(" = ").append(subject.newKey());
         if (dialect instanceof MySqlDialect mySql) {
             for (Field kept : mySql.updatedColumns(subject)) {
                 update.append(", %1$s = %1$s".formatted(dialect.quoted(kept.name())));
             }
         }
-        steps.add(
-                new Step.Keys(
-                        (hasInferredKeys ? "Only the drafts" : "Only the rows without a number")
-                                + " get keys. With --apply, the command updates them in small batches.",
-                        update.toString(),
-                        condition,
-                        lacksKey));
+        String purpose = hasInferredKeys ? "Only the drafts" : "Only the rows without a number";
+        purpose += " get keys. With --apply, the command updates them in small batches.";
+        steps.add(new Step.Keys(purpose, update.toString(), condition, lacksKey));
     }
 
     /** The steps as SQL. An empty line separates two statements, and none is inside one. */

@@ -8,13 +8,14 @@ import io.nextval.server.config.StartupException;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
 
+import io.nextval.numbering.sql.database.Connections;
+import io.nextval.numbering.sql.catalog.TableCatalog.Field;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 
 /**
@@ -84,19 +85,19 @@ record Migrator(Subject subject, Duration patience, Findings findings) {
 
     private String failure(Step step, SQLException e) {
         return subject.dialect().isBusy(e)
-                ? blocked()
+                ? "another transaction has blocked %s for %s seconds. Run the command again when it has ended, or raise --timeout"
+                        .formatted(subject.table(), patience.toSeconds())
                 : "the step that begins with %s has failed: %s. Remove the cause, and run the command again"
                         .formatted(step.firstLine(), subject.described().database().words(e));
     }
 
-    private String blocked() {
-        return "another transaction has blocked %s for %s seconds. Run the command again when it has ended, or raise --timeout"
-                .formatted(subject.table(), patience.toSeconds());
-    }
-
     private void run(Step.Brief step) throws SQLException, InterruptedException {
         if (!(subject.dialect() instanceof MySqlDialect)) {
-            retry(() -> inTransaction(() -> runLocking(step.statements())));
+            List<String> all = new ArrayList<>(step.statements());
+            if (subject.dialect() instanceof PostgresDialect postgres) {
+                all.addAll(0, postgres.beginRetried(subject.table()));
+            }
+            retry(() -> inTransaction(() -> subject.session().execute(all)));
             return;
         }
         try {
@@ -110,23 +111,12 @@ record Migrator(Subject subject, Duration patience, Findings findings) {
     }
 
     private void inTransaction(Attempt work) throws SQLException {
-        boolean unused =
-                subject.rows()
-                        .database()
-                        .transaction(
-                                true,
-                                connection -> {
-                                    work.run();
-                                    return true;
-                                });
-    }
-
-    /** Runs statements in the current transaction of PostgreSQL or SQLite. */
-    private void runLocking(List<String> statements) throws SQLException {
-        if (subject.dialect() instanceof PostgresDialect postgres) {
-            subject.session().execute(postgres.beginRetried(subject.table()));
-        }
-        subject.session().execute(statements);
+        Connections.Work<Boolean> all =
+                connection -> {
+                    work.run();
+                    return true;
+                };
+        boolean unused = subject.rows().database().transaction(true, all);
     }
 
     private void run(Step.Online step) throws SQLException, InterruptedException {
@@ -153,7 +143,6 @@ record Migrator(Subject subject, Duration patience, Findings findings) {
 
     /** The UPDATE repeats the condition, because a draft may have become due since it was read. */
     private void run(Step.Keys step) throws SQLException, InterruptedException {
-        String id = subject.columns().id();
         String condition =
                 subject.dialect() instanceof PostgresDialect
                         ? QuestionMarks.escaped(step.condition())
@@ -162,15 +151,13 @@ record Migrator(Subject subject, Duration patience, Findings findings) {
                 !ids.isEmpty();
                 ids = ids(condition, ids.get(ids.size() - 1))) {
             List<Object> batch = ids;
-            String sql =
-                    "%s WHERE %s IN (%s) AND %s"
-                            .formatted(
-                                    step.update(),
-                                    id,
-                                    String.join(", ", Collections.nCopies(ids.size(), "?")),
-                                    condition);
+            String sql = step.update() + " WHERE " + having(ids) + " AND " + condition;
             retry(() -> inTransaction(() -> update(sql, batch)));
         }
+    }
+
+    private String having(List<Object> ids) {
+        return subject.columns().id() + " IN (?" + ", ?".repeat(ids.size() - 1) + ')';
     }
 
     private void update(String sql, List<Object> ids) throws SQLException {
@@ -190,24 +177,21 @@ record Migrator(Subject subject, Duration patience, Findings findings) {
 
     /** Locks the rows, so that only a trigger can change them until the transaction ends. */
     private List<List<String>> numbersAndCounters(List<Object> ids) throws SQLException {
-        StringBuilder columns = new StringBuilder(subject.columns().number());
-        subject.counterFields()
-                .forEach(
-                        field ->
-                                columns.append(", ")
-                                        .append(subject.dialect().quoted(field.name())));
-        String lock =
-                subject.dialect() instanceof PostgresDialect
-                        ? " FOR NO KEY UPDATE"
-                        : subject.dialect() instanceof MySqlDialect ? " FOR UPDATE" : "";
-        String sql =
-                "SELECT %s FROM %s WHERE %s IN (%s) ORDER BY %3$s%s"
-                        .formatted(
-                                columns,
-                                subject.table(),
-                                subject.columns().id(),
-                                String.join(", ", Collections.nCopies(ids.size(), "?")),
-                                lock);
+        Dialect dialect = subject.dialect();
+        String sql = "SELECT " + subject.columns().number();
+        for (Field field : subject.counterFields()) {
+            sql += ", " + dialect.quoted(field.name());
+        }
+        sql +=
+                " FROM "
+                        + subject.table()
+                        + " WHERE "
+                        + having(ids)
+                        + " ORDER BY "
+                        + subject.columns().id();
+        if (!(dialect instanceof SqliteDialect)) {
+            sql += dialect instanceof PostgresDialect ? " FOR NO KEY UPDATE" : " FOR UPDATE";
+        }
         try (PreparedStatement query = prepare(sql, ids);
                 ResultSet rows = query.executeQuery()) {
             return Session.texts(rows);
@@ -217,13 +201,13 @@ record Migrator(Subject subject, Duration patience, Findings findings) {
     private List<Object> ids(String condition, @Nullable Object after) throws SQLException {
         String id = subject.columns().id();
         String sql =
-                "SELECT %1$s FROM %2$s WHERE %3$s AND %1$s %4$s ORDER BY %1$s LIMIT %5$s"
-                        .formatted(
-                                id,
-                                subject.table(),
-                                condition,
-                                after == null ? "IS NOT NULL" : "> ?",
-                                BATCH_ROWS);
+                "SELECT " + id + " FROM " + subject.table() + " WHERE " + condition + " AND " + id;
+        sql +=
+                (after == null ? " IS NOT NULL" : " > ?")
+                        + " ORDER BY "
+                        + id
+                        + " LIMIT "
+                        + BATCH_ROWS;
         List<Object> ids = new ArrayList<>();
         try (PreparedStatement query = prepare(sql, after == null ? List.of() : List.of(after));
                 ResultSet row = query.executeQuery()) {

@@ -28,6 +28,7 @@ record MySqlDialect(boolean isMariaDb) implements Dialect {
             "SET SESSION lock_wait_timeout = DEFAULT, innodb_lock_wait_timeout = DEFAULT";
     private static final String DROP = "DROP TRIGGER IF EXISTS ";
     private static final Pattern DROPPED = Pattern.compile(" DROP (INDEX|COLUMN) `(\\w+)`");
+    private static final String IS_GUARDED = "NOT (@nextval_correction <=> 1)";
     private static final int LOCK_TIMEOUT = 1205;
     private static final int DEADLOCK = 1213;
     private static final String ONLINE = ", ALGORITHM=INPLACE, LOCK=NONE";
@@ -52,7 +53,11 @@ record MySqlDialect(boolean isMariaDb) implements Dialect {
             END;""";
 
     /** What a trigger does, and when. */
-    private record Rule(String condition, String body) {}
+    private record Rule(String condition, String body) {
+        String create(String name, String event, String table, String mark) {
+            return TRIGGER.formatted(name, event, table, mark, condition, body.indent(4));
+        }
+    }
 
     @Override
     public String quoted(String name) {
@@ -129,13 +134,10 @@ record MySqlDialect(boolean isMariaDb) implements Dialect {
     /** Without a default, an INSERT that leaves out even a nullable column would fail. */
     @Override
     public List<String> setDefault(String table, String column, @Nullable String expression) {
+        String value = expression == null ? "NULL" : '(' + expression + ')';
         return List.of(
-                "ALTER TABLE %s ALTER COLUMN %s SET DEFAULT %s%s"
-                        .formatted(
-                                table,
-                                column,
-                                expression == null ? "NULL" : '(' + expression + ')',
-                                ONLINE));
+                "ALTER TABLE %s ALTER COLUMN %s SET DEFAULT %s".formatted(table, column, value)
+                        + ONLINE);
     }
 
     @Override
@@ -164,17 +166,14 @@ record MySqlDialect(boolean isMariaDb) implements Dialect {
     public List<Trigger> triggers(Subject subject) throws SQLException {
         Relation relation = subject.catalog().relation();
         String sql =
-                "SELECT action_statement, trigger_name FROM information_schema.triggers WHERE event_object_schema = %s AND event_object_table = %s ORDER BY trigger_name"
+                "SELECT CONCAT_WS(' ', action_timing, event_manipulation, ';', action_statement), trigger_name FROM information_schema.triggers WHERE event_object_schema = %s AND event_object_table = %s ORDER BY trigger_name"
                         .formatted(schema(relation), literal(relation.name()));
-        return subject.session().rows(sql).stream()
-                .map(
-                        row ->
-                                new Trigger(
-                                        row.get(1),
-                                        row.get(0),
-                                        true,
-                                        List.of(DROP + qualified(relation, row.get(1)))))
-                .toList();
+        List<Trigger> all = new ArrayList<>();
+        for (List<String> row : subject.session().rows(sql)) {
+            String drop = DROP + qualified(relation, row.get(1));
+            all.add(new Trigger(row.get(1), row.get(0), true, List.of(drop)));
+        }
+        return all;
     }
 
     /** Either trigger counts as the guard, so the one that protects the number comes first. */
@@ -188,15 +187,9 @@ record MySqlDialect(boolean isMariaDb) implements Dialect {
                         "DECLARE %s BOOLEAN DEFAULT%s;\n",
                         "SET NEW.%s = %s;",
                         rule -> signal(rules, rule));
-        return pair(
-                subject,
-                name,
-                mark,
-                "BEFORE",
-                new Rule("NOT (@nextval_correction <=> 1)", update),
-                new Rule(
-                        rules.needsKey("NOT (@nextval_correction <=> 1)"),
-                        "SET NEW." + key + " = " + subject.newKey() + ";"));
+        String fill = "SET NEW." + key + " = " + subject.newKey() + ';';
+        Rule insert = new Rule(rules.needsKey(IS_GUARDED), fill);
+        return pair(subject, name, mark, "BEFORE", new Rule(IS_GUARDED, update), insert);
     }
 
     /** Unlike a BEFORE trigger, it lets INSERT ... ON DUPLICATE KEY UPDATE save a numbered row. */
@@ -205,15 +198,10 @@ record MySqlDialect(boolean isMariaDb) implements Dialect {
         String foreign =
                 "NOT (@nextval_numbering <=> 1 OR @nextval_correction <=> 1)\n      AND "
                         + rules.isNumbered("NEW");
-        return pair(
-                rules.subject(),
-                name,
-                mark,
-                "AFTER",
-                new Rule(
-                        foreign + "\n      AND NOT (" + rules.isNumbered("OLD") + ')',
-                        signal(rules, GuardRules.FOREIGN_NUMBER)),
-                new Rule(foreign, signal(rules, GuardRules.FOREIGN_NUMBER)));
+        String refuse = signal(rules, GuardRules.FOREIGN_NUMBER);
+        Rule update =
+                new Rule(foreign + "\n      AND NOT (" + rules.isNumbered("OLD") + ')', refuse);
+        return pair(rules.subject(), name, mark, "AFTER", update, new Rule(foreign, refuse));
     }
 
     /**
@@ -229,15 +217,11 @@ record MySqlDialect(boolean isMariaDb) implements Dialect {
         String ofNew = rules.valueOf("NEW", compared);
         String check =
                 UNIQUE_CHECK.formatted(subject.table(), subject.alias(), number, compared, ofNew);
-        return pair(
-                subject,
-                name,
-                mark,
-                "AFTER",
+        String hasNumber = ofNew + " IS NOT NULL";
+        Rule update =
                 new Rule(
-                        ofNew + " IS NOT NULL AND " + differ(ofNew, rules.valueOf("OLD", compared)),
-                        check),
-                new Rule(ofNew + " IS NOT NULL", check));
+                        hasNumber + " AND " + differ(ofNew, rules.valueOf("OLD", compared)), check);
+        return pair(subject, name, mark, "AFTER", update, new Rule(hasNumber, check));
     }
 
     @Override
@@ -258,23 +242,9 @@ record MySqlDialect(boolean isMariaDb) implements Dialect {
             Subject subject, String name, String mark, String time, Rule update, Rule insert) {
         String onUpdate = qualified(subject.catalog().relation(), name);
         String onInsert = qualified(subject.catalog().relation(), name + "_insert");
-        return new Creation(
-                List.of(
-                        TRIGGER.formatted(
-                                onUpdate,
-                                time + " UPDATE",
-                                subject.table(),
-                                mark,
-                                update.condition,
-                                update.body.indent(4)),
-                        TRIGGER.formatted(
-                                onInsert,
-                                time + " INSERT",
-                                subject.table(),
-                                mark,
-                                insert.condition,
-                                insert.body.indent(4))),
-                List.of(DROP + onUpdate, DROP + onInsert));
+        String first = update.create(onUpdate, time + " UPDATE", subject.table(), mark);
+        String second = insert.create(onInsert, time + " INSERT", subject.table(), mark);
+        return new Creation(List.of(first, second), List.of(DROP + onUpdate, DROP + onInsert));
     }
 
     /** The columns that every UPDATE sets to the current time, unless it assigns them. */
@@ -347,23 +317,13 @@ record MySqlDialect(boolean isMariaDb) implements Dialect {
             if (subject.catalog().field(quoted(name)) != null) {
                 statements.add(alter + " DROP COLUMN " + quoted(name) + ONLINE);
             }
-            statements.add(
-                    "%s ADD COLUMN %s VARBINARY(700) AS (CASE WHEN %s THEN %s END) VIRTUAL INVISIBLE%s"
-                            .formatted(
-                                    alter,
-                                    quoted(name),
-                                    index.predicate(),
-                                    compared(index.parts()).get(0),
-                                    ONLINE));
+            String value =
+                    "CASE WHEN " + index.predicate() + " THEN " + compared(index.parts()).get(0);
+            String type = " VARBINARY(700) AS (" + value + " END) VIRTUAL INVISIBLE";
+            statements.add(alter + " ADD COLUMN " + quoted(name) + type + ONLINE);
         }
-        statements.add(
-                "%s ADD %sINDEX %s (%s)%s"
-                        .formatted(
-                                alter,
-                                index.isUnique() ? "UNIQUE " : "",
-                                quoted(name),
-                                String.join(", ", parts),
-                                ONLINE));
+        String add = index.isUnique() ? " ADD UNIQUE INDEX " : " ADD INDEX ";
+        statements.add(alter + add + quoted(name) + " (" + String.join(", ", parts) + ')' + ONLINE);
         return statements;
     }
 

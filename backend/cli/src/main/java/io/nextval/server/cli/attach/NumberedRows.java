@@ -9,6 +9,7 @@ import io.nextval.numbering.sql.database.QuestionMarks;
 
 import org.jspecify.annotations.Nullable;
 
+import io.nextval.numbering.sql.database.Connections;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -71,30 +72,25 @@ final class NumberedRows {
             throws SQLException {
         TableDescription table = rows.description();
         boolean hasLimit = rows.database().product().matches("PostgreSQL|MySQL|MariaDB|SQLite");
+        String select = "SELECT " + rows.queries().columns(false) + " FROM " + table.table();
+        String where = " WHERE " + table.hasNumber() + " AND (" + scope + ") AND " + condition;
         String sql =
-                "SELECT %s FROM %s WHERE %s AND (%s) AND %s ORDER BY %s%s"
-                        .formatted(
-                                rows.queries().columns(false),
-                                table.table(),
-                                table.hasNumber(),
-                                scope,
-                                condition,
-                                table.id().sql(),
-                                hasLimit ? " LIMIT " + limit : "");
-        int count =
-                rows.database()
-                        .statement(
-                                false,
-                                connection -> {
-                                    try (PreparedStatement query =
-                                            connection.prepareStatement(sql)) {
-                                        query.setMaxRows(hasLimit ? 0 : limit);
-                                        if (after != null) {
-                                            table.id().type().bind(query, 1, after);
-                                        }
-                                        return read(query, sink);
-                                    }
-                                });
+                select
+                        + where
+                        + " ORDER BY "
+                        + table.id().sql()
+                        + (hasLimit ? " LIMIT " + limit : "");
+        Connections.Work<Integer> page =
+                connection -> {
+                    try (PreparedStatement query = connection.prepareStatement(sql)) {
+                        query.setMaxRows(hasLimit ? 0 : limit);
+                        if (after != null) {
+                            table.id().type().bind(query, 1, after);
+                        }
+                        return read(query, sink);
+                    }
+                };
+        int count = rows.database().statement(false, page);
         if (count == PAGE_ROWS && limit == PAGE_ROWS && (last == null || last.equals(after))) {
             throw new SQLException("the ids must be integers of 64 bits, texts or UUIDs", "22003");
         }

@@ -25,13 +25,11 @@ record OldFaults(Request request, CounterComparison comparison, Findings finding
         }
         for (TablePlan table : tables) {
             refuseWrongDescription(table.subject(), table.counts());
-            if (table.counts().misdated > 0) {
-                table.findings()
-                        .notes
-                        .add(
-                                "old numbers of another period than their rows' dates: %d of %d. Check date-column, because it decides the period of each new number"
-                                        .formatted(
-                                                table.counts().misdated, table.counts().fitting));
+            RowCounts counts = table.counts();
+            if (counts.misdated > 0) {
+                String note =
+                        "old numbers of another period than their rows' dates: %d of %d. Check date-column, because it decides the period of each new number";
+                table.findings().notes.add(note.formatted(counts.misdated, counts.fitting));
             }
             States.leftOut(table.subject()).forEach(fault -> acceptable(table.findings(), fault));
             if (!request.accepted().oldNumbers() || !request.applies()) {
@@ -96,29 +94,19 @@ record OldFaults(Request request, CounterComparison comparison, Findings finding
             return;
         }
         String sql =
-                "SELECT min(%1$s), max(%1$s) FROM %2$s WHERE %3$s AND (%4$s) GROUP BY %5$s HAVING min(%1$s) <> max(%1$s) LIMIT %6$s"
+                "SELECT min(%1$s), max(%1$s)%2$s GROUP BY %3$s HAVING min(%1$s) <> max(%1$s) LIMIT "
                         .formatted(
-                                subject.dialect().spelling(series),
-                                subject.table(),
-                                subject.description().hasNumber(),
-                                subject.columns().where(),
-                                series,
-                                SPELLINGS_MAX);
+                                subject.dialect().spelling(series), subject.numberedRows(), series);
         String pairs =
-                subject.session().rows(sql).stream()
+                subject.session().rows(sql + SPELLINGS_MAX).stream()
                         .map(row -> row.get(0) + " and " + row.get(1))
                         .collect(Collectors.joining("; "));
         if (!pairs.isEmpty()) {
             String fault =
                     "the database takes these spellings for one series, but each would get its own counter: %s. Give the numbered rows of each series one spelling"
                             .formatted(pairs);
-            if (request.accepted().oldNumbers()) {
-                table.findings().notes.add(fault);
-            } else {
-                table.findings()
-                        .harms
-                        .add(fault + ", or add --accept-old-numbers if each has its own numbers");
-            }
+            Findings own = table.findings();
+            own.add(own.harms, fault, request.accepted().oldNumbers(), "--accept-old-numbers");
         }
     }
 }

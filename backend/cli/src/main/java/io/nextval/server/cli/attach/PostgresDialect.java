@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.sql.SQLException;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -204,12 +205,8 @@ final class PostgresDialect implements Dialect {
 
     @Override
     public List<String> setDefault(String table, String column, @Nullable String expression) {
-        return List.of(
-                "ALTER TABLE %s ALTER COLUMN %s %s"
-                        .formatted(
-                                table,
-                                column,
-                                expression == null ? "DROP DEFAULT" : "SET DEFAULT " + expression));
+        String action = expression == null ? " DROP DEFAULT" : " SET DEFAULT " + expression;
+        return List.of("ALTER TABLE " + table + " ALTER COLUMN " + column + action);
     }
 
     @Override
@@ -227,21 +224,14 @@ final class PostgresDialect implements Dialect {
                 FROM pg_trigger t JOIN pg_proc p ON p.oid = t.tgfoid JOIN pg_namespace n ON n.oid = p.pronamespace \
                 WHERE t.tgrelid = to_regclass(%s) AND NOT t.tgisinternal ORDER BY t.tgname"""
                         .formatted(literal(subject.table()));
-        return subject.session().rows(sql).stream()
-                .map(
-                        row ->
-                                new Trigger(
-                                        row.get(2),
-                                        row.get(0),
-                                        row.get(1).matches("[OA]"),
-                                        drop(
-                                                        subject,
-                                                        row.get(2),
-                                                        quoted(row.get(3))
-                                                                + '.'
-                                                                + quoted(row.get(4)))
-                                                .subList(0, row.get(5).equals("1") ? 2 : 1)))
-                .toList();
+        List<Trigger> all = new ArrayList<>();
+        for (List<String> row : subject.session().rows(sql)) {
+            List<String> drop =
+                    drop(subject, row.get(2), quoted(row.get(3)) + '.' + quoted(row.get(4)));
+            drop = drop.subList(0, row.get(5).equals("1") ? 2 : 1);
+            all.add(new Trigger(row.get(2), row.get(0), row.get(1).matches("[OA]"), drop));
+        }
+        return all;
     }
 
     private List<String> drop(Subject subject, String trigger, String function) {
@@ -280,13 +270,8 @@ final class PostgresDialect implements Dialect {
                 key.equals(subject.columns().id())
                         ? ""
                         : "\n  WHEN (NEW.%1$s IS NULL OR NEW.%1$s IS NOT NULL)".formatted(key);
-        return trigger(
-                subject,
-                name,
-                mark,
-                "BEFORE INSERT OR UPDATE",
-                when,
-                GUARD.formatted(insert.indent(2), IS_GUARDED, update.indent(2), move));
+        String body = GUARD.formatted(insert.indent(2), IS_GUARDED, update.indent(2), move);
+        return trigger(subject, name, mark, "BEFORE INSERT OR UPDATE", when, body);
     }
 
     private static String raise(GuardRules rules, String rule) {
@@ -312,12 +297,10 @@ final class PostgresDialect implements Dialect {
                     "IF TG_OP = 'DELETE' THEN\n  PERFORM set_config('nextval.moved', CAST(OLD.%s AS text), true);\n  RETURN NULL;\nEND IF;\n"
                             .formatted(number);
         }
+        String raise = raise(rules, GuardRules.FOREIGN_NUMBER).indent(2);
         String body =
                 STRICT.formatted(
-                        rules.isNumbered("NEW"),
-                        rules.isNumbered("OLD"),
-                        isForeign,
-                        raise(rules, GuardRules.FOREIGN_NUMBER).indent(2));
+                        rules.isNumbered("NEW"), rules.isNumbered("OLD"), isForeign, raise);
         return trigger(subject, name, mark, events, "", move + body);
     }
 
@@ -349,18 +332,13 @@ final class PostgresDialect implements Dialect {
         String function = qualified(subject.catalog().relation(), name);
         // A condition may name other tables and functions, which another session may not find.
         String path = subject.conditionsArePlain() ? "" : " SET search_path FROM CURRENT";
+        String source = dollarQuoted("nextval", FUNCTION.formatted(mark, body.indent(2)));
+        String header =
+                "CREATE FUNCTION " + function + "() RETURNS trigger LANGUAGE plpgsql" + path;
+        String trigger = "CREATE TRIGGER " + quoted(name) + ' ' + events + " ON " + subject.table();
+        trigger += " FOR EACH ROW" + when + "\n  EXECUTE FUNCTION " + function + "()";
         return new Creation(
-                List.of(
-                        "CREATE FUNCTION %s() RETURNS trigger LANGUAGE plpgsql%s AS %s"
-                                .formatted(
-                                        function,
-                                        path,
-                                        dollarQuoted(
-                                                "nextval",
-                                                FUNCTION.formatted(mark, body.indent(2)))),
-                        "CREATE TRIGGER %s %s ON %s FOR EACH ROW%s\n  EXECUTE FUNCTION %s()"
-                                .formatted(quoted(name), events, subject.table(), when, function)),
-                drop(subject, name, function));
+                List.of(header + " AS " + source, trigger), drop(subject, name, function));
     }
 
     @Override
@@ -368,14 +346,8 @@ final class PostgresDialect implements Dialect {
         String local = "CAST(" + date + " AS timestamp)";
         if (type.startsWith("timestamp")) {
             local = type.contains("without") ? date + " AT TIME ZONE " + zone(stored) : date;
-            local =
-                    "("
-                            + local
-                            + ") AT TIME ZONE "
-                            + zone(
-                                    numbering.zone().isEmpty()
-                                            ? stored
-                                            : ZoneId.of(numbering.zone()));
+            ZoneId shown = numbering.zone().isEmpty() ? stored : ZoneId.of(numbering.zone());
+            local = "(" + local + ") AT TIME ZONE " + zone(shown);
         }
         if (numbering.per() == Per.YEAR && numbering.isFiscal()) {
             local =

@@ -38,16 +38,15 @@ record SharedRows(Subject subject, Counters counters, Findings findings) {
             if (replaces
                     || Collections.disjoint(columnsOf(own), columnsOf(theirs))
                     || (subject.isValid(both) && subject.hasRow(both))) {
+                String rows =
+                        theirs.equals(TableDescription.ALL)
+                                ? "every row"
+                                : "the rows with " + theirs;
+                String or =
+                        ". If this sequence replaces it, stop its numbering, and add --take-over-again";
                 findings.harms.add(
                         "the sequence %s numbers %s, so two sequences would claim the same rows. Give both descriptions conditions (where) that exclude each other, and attach that of %1$s again first%s"
-                                .formatted(
-                                        other.getKey(),
-                                        theirs.equals(TableDescription.ALL)
-                                                ? "every row of the table"
-                                                : "the rows with " + theirs,
-                                        replaces
-                                                ? ". If this sequence replaces it, stop its numbering, and add --take-over-again"
-                                                : ""));
+                                .formatted(other.getKey(), rows, replaces ? or : ""));
             }
         }
     }
@@ -71,16 +70,11 @@ record SharedRows(Subject subject, Counters counters, Findings findings) {
         String remedy =
                 "A table has one description for each sequence, so join the conditions of two with OR";
         SqlTable rows = subject.keyedRows();
-        String sql =
-                "SELECT %s FROM %s WHERE %s AND NOT (%s) AND CASE WHEN %s THEN 1 ELSE 0 END = 0 ORDER BY %s DESC LIMIT %s"
-                        .formatted(
-                                rows.queries().columns(false),
-                                subject.table(),
-                                rows.description().hasNumber(),
-                                subject.dialect().lacksKey(subject.key(), subject.keySql()),
-                                rows.description().scope(),
-                                subject.columns().id(),
-                                OUTSIDE_ROWS);
+        String sql = "SELECT " + rows.queries().columns(false) + " FROM " + subject.table();
+        sql += " WHERE " + rows.description().hasNumber();
+        sql += " AND " + subject.dialect().hasKey(subject.key(), subject.keySql());
+        sql += " AND CASE WHEN " + rows.description().scope() + " THEN 1 ELSE 0 END = 0";
+        sql += " ORDER BY " + subject.columns().id() + " DESC LIMIT " + OUTSIDE_ROWS;
         for (Document row :
                 rows.queries().select(subject.session().connection(), sql, List.of(), 0)) {
             if (row.key() != null && counters.hasDrawnFor(row.key())) {

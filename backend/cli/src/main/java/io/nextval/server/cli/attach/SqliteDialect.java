@@ -13,6 +13,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.StringJoiner;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -22,6 +23,9 @@ final class SqliteDialect implements Dialect {
     /** A trigger cannot read a session's state, but only one transaction writes at a time. */
     private static final String CORRECTIONS = "nextval_correction";
 
+    private static final String CREATE_CORRECTIONS =
+            "CREATE TABLE IF NOT EXISTS nextval_correction (began text NOT NULL DEFAULT CURRENT_TIMESTAMP)";
+    private static final String RESTORE = "%1$s = CASE WHEN %2$s\n    THEN OLD.%1$s ELSE %1$s END";
     private static final String DROP = "DROP TRIGGER IF EXISTS ";
     private static final String BEFORE_ON = "(?is)(?:(?!\\bON\\b).)*?\\b";
     private static final Pattern ON_UPDATE = Pattern.compile(BEFORE_ON + "UPDATE\\b");
@@ -125,15 +129,11 @@ final class SqliteDialect implements Dialect {
         String sql =
                 "SELECT sql, name FROM sqlite_master WHERE type = 'trigger' AND lower(tbl_name) = lower(%s) ORDER BY rowid"
                         .formatted(literal(subject.catalog().relation().name()));
-        return subject.session().rows(sql).stream()
-                .map(
-                        row ->
-                                new Trigger(
-                                        row.get(1),
-                                        row.get(0),
-                                        true,
-                                        List.of(DROP + quoted(row.get(1)))))
-                .toList();
+        List<Trigger> all = new ArrayList<>();
+        for (List<String> row : subject.session().rows(sql)) {
+            all.add(new Trigger(row.get(1), row.get(0), true, List.of(DROP + quoted(row.get(1)))));
+        }
+        return all;
     }
 
     @Override
@@ -154,71 +154,52 @@ final class SqliteDialect implements Dialect {
     @Override
     public Creation guard(GuardRules rules, String name, String mark) {
         Subject subject = rules.subject();
-        String table = quoted(subject.catalog().relation().name());
+        String table = subject.alias();
         String id =
                 subject.session().accepts("SELECT _rowid_ FROM " + table + " WHERE 1 = 0")
                         ? "_rowid_"
                         : subject.columns().id();
         String row = id + " = " + (id.equals("_rowid_") ? "NEW._rowid_" : rules.valueOf("NEW", id));
-        String refuse =
-                rules.refusals().stream()
-                        .map(
-                                each ->
-                                        "SELECT RAISE(ABORT, %s)\n  WHERE %s\n    AND %s;\n"
-                                                .formatted(
-                                                        rules.message(each.rule()),
-                                                        each.condition(),
-                                                        IS_GUARDED))
-                        .collect(Collectors.joining());
-        String restore =
-                "UPDATE %s SET %s\n  WHERE %s\n    AND (%s)\n    AND %s;"
-                        .formatted(
-                                table,
-                                rules.losses().stream()
-                                        .map(
-                                                loss ->
-                                                        "%1$s = CASE WHEN %2$s\n    THEN OLD.%1$s ELSE %1$s END"
-                                                                .formatted(
-                                                                        loss.column(),
-                                                                        loss.condition()))
-                                        .collect(Collectors.joining(",\n    ")),
-                                row,
-                                rules.losses().stream()
-                                        .map(GuardRules.Loss::condition)
-                                        .collect(Collectors.joining("\n  OR ")),
-                                IS_GUARDED);
-        String fill =
-                "UPDATE %s SET %s = %s\n  WHERE %s\n    AND %s"
-                        .formatted(
-                                table,
-                                subject.keySql(),
-                                subject.newKey(),
-                                row,
-                                lacksKey(subject.key(), subject.keySql()));
-        if (rules.fillsKeys()) {
-            restore += '\n' + fill + "\n    AND " + rules.entersScope() + ';';
+        StringBuilder refuse = new StringBuilder();
+        for (GuardRules.Refusal each : rules.refusals()) {
+            refuse.append(raise(rules, each.rule(), each.condition())).append(";\n");
         }
+        StringJoiner values = new StringJoiner(",\n    ", "UPDATE " + table + " SET ", "");
+        StringJoiner isLost = new StringJoiner("\n  OR ", "(", ")");
+        for (GuardRules.Loss loss : rules.losses()) {
+            values.add(RESTORE.formatted(loss.column(), loss.condition()));
+            isLost.add(loss.condition());
+        }
+        String restore = values + where(row, isLost.toString(), IS_GUARDED) + ';';
+        String key = subject.keySql();
+        String fill = "UPDATE " + table + " SET " + key + " = " + subject.newKey();
+        if (rules.fillsKeys()) {
+            restore +=
+                    '\n'
+                            + fill
+                            + where(row, lacksKey(subject.key(), key), rules.entersScope())
+                            + ';';
+        }
+        fill += where(row, rules.needsKey(IS_GUARDED)) + ';';
         return new Creation(
                 List.of(
-                        "CREATE TABLE IF NOT EXISTS "
-                                + CORRECTIONS
-                                + " (began text NOT NULL DEFAULT CURRENT_TIMESTAMP)",
-                        TRIGGER.formatted(
-                                quoted(name), "BEFORE UPDATE", table, mark, refuse.indent(2)),
-                        TRIGGER.formatted(
-                                quoted(name + "_keep"),
-                                "AFTER UPDATE",
-                                table,
-                                mark,
-                                restore.indent(2)),
-                        TRIGGER.formatted(
-                                quoted(name + "_insert"),
-                                "AFTER INSERT",
-                                table,
-                                mark,
-                                (fill + "\n    AND " + rules.needsKey(IS_GUARDED) + ';')
-                                        .indent(2))),
+                        CREATE_CORRECTIONS,
+                        trigger(subject, name, "BEFORE UPDATE", mark, refuse.toString()),
+                        trigger(subject, name + "_keep", "AFTER UPDATE", mark, restore),
+                        trigger(subject, name + "_insert", "AFTER INSERT", mark, fill)),
                 Stream.of("", "_insert", "_keep").map(end -> DROP + quoted(name + end)).toList());
+    }
+
+    private static String where(String... conditions) {
+        return "\n  WHERE " + GuardRules.all(conditions);
+    }
+
+    private static String raise(GuardRules rules, String rule, String condition) {
+        return "SELECT RAISE(ABORT, " + rules.message(rule) + ')' + where(condition, IS_GUARDED);
+    }
+
+    private String trigger(Subject subject, String name, String event, String mark, String body) {
+        return TRIGGER.formatted(quoted(name), event, subject.alias(), mark, body.indent(2));
     }
 
     /** Drops the table of the corrections, unless the guard of another table reads it. */
@@ -237,48 +218,27 @@ final class SqliteDialect implements Dialect {
      */
     @Override
     public Creation strictGuard(GuardRules rules, String name, String mark) {
-        String table = quoted(rules.subject().catalog().relation().name());
-        String number = rules.subject().columns().number();
+        Subject subject = rules.subject();
+        String number = subject.columns().number();
         String erased = CORRECTIONS + " WHERE began = '- ' || NEW." + number;
-        String refuse =
-                "SELECT RAISE(ABORT, %s)\n  WHERE %s\n    AND %s"
-                        .formatted(
-                                rules.message(GuardRules.FOREIGN_NUMBER),
-                                rules.isNumbered("NEW"),
-                                IS_GUARDED);
+        String refuse = raise(rules, GuardRules.FOREIGN_NUMBER, rules.isNumbered("NEW"));
+        String wasNumbered = rules.isNumbered("OLD");
         String onUpdate =
-                """
-                %s AND NOT (%s) AND NOT EXISTS (SELECT 1 FROM %s);
-                DELETE FROM %3$s;
-                INSERT INTO %s SELECT '- ' || OLD.%s WHERE %s AND %2$s AND %s;
-                """
-                        .formatted(
-                                refuse,
-                                rules.isNumbered("OLD"),
-                                erased,
-                                CORRECTIONS,
-                                number,
-                                rules.lacksNumber("NEW"),
-                                IS_GUARDED);
+                "%s\n    AND NOT (%s)\n    AND NOT EXISTS (SELECT 1 FROM %s);\nDELETE FROM %3$s;\n"
+                        .formatted(refuse, wasNumbered, erased);
+        onUpdate += "INSERT INTO " + CORRECTIONS + " SELECT '- ' || OLD." + number;
+        onUpdate += where(rules.lacksNumber("NEW"), wasNumbered, IS_GUARDED) + ';';
         return new Creation(
                 List.of(
-                        TRIGGER.formatted(
-                                quoted(name), "BEFORE UPDATE", table, mark, onUpdate.indent(2)),
-                        TRIGGER.formatted(
-                                quoted(name + "_insert"),
-                                "AFTER INSERT",
-                                table,
-                                mark,
-                                (refuse + ';').indent(2))),
+                        trigger(subject, name, "BEFORE UPDATE", mark, onUpdate),
+                        trigger(subject, name + "_insert", "AFTER INSERT", mark, refuse + ';')),
                 List.of(DROP + quoted(name), DROP + quoted(name + "_insert")));
     }
 
     @Override
     public Creation marker(Subject subject, String name, String mark) {
-        String table = quoted(subject.catalog().relation().name());
-        return new Creation(
-                List.of(TRIGGER.formatted(quoted(name), "AFTER DELETE", table, mark, "")),
-                List.of(DROP + quoted(name)));
+        String trigger = trigger(subject, name, "AFTER DELETE", mark, "");
+        return new Creation(List.of(trigger), List.of(DROP + quoted(name)));
     }
 
     /**

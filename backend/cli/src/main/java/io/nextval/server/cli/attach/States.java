@@ -24,14 +24,8 @@ final class States {
     /** Returns a line for each state. A due state whose name suggests a mistake is a finding. */
     static List<String> of(Subject subject, boolean isAccepted, Findings findings)
             throws SQLException {
-        String rows =
-                " FROM "
-                        + subject.table()
-                        + " WHERE "
-                        + subject.description().lacksNumber()
-                        + " AND ("
-                        + subject.columns().where()
-                        + ")";
+        String rows = " FROM " + subject.table() + " WHERE " + subject.description().lacksNumber();
+        rows += " AND (" + subject.columns().where() + ")";
         Set<Field> fields =
                 new LinkedHashSet<>(subject.catalog().mentioned(subject.columns().when()));
         subject.catalog().fields().stream()
@@ -51,25 +45,17 @@ final class States {
                 IntStream.rangeClosed(1, groups.size())
                         .mapToObj(Integer::toString)
                         .collect(Collectors.joining(", "));
-        List<List<String>> states =
-                subject.session()
-                        .rows(
-                                "SELECT %s, count(*)%s GROUP BY %3$s ORDER BY %3$s LIMIT %4$s"
-                                        .formatted(
-                                                String.join(", ", groups),
-                                                rows,
-                                                positions,
-                                                LINES_MAX + 1));
+        String sql = "SELECT " + String.join(", ", groups) + ", count(*)" + rows;
+        sql += " GROUP BY " + positions + " ORDER BY " + positions + " LIMIT " + (LINES_MAX + 1);
+        List<List<String>> states = subject.session().rows(sql);
         List<String> lines = new ArrayList<>();
         for (List<String> state : states.subList(0, Math.min(states.size(), LINES_MAX))) {
             boolean isDue = state.get(0).equals("0");
             List<String> values = state.subList(1, groups.size());
             List<String> parts = new ArrayList<>();
             for (int i = 0; i < shown.size(); i++) {
-                parts.add(
-                        shown.get(i).name()
-                                + " is "
-                                + (values.get(i).isEmpty() ? "empty" : values.get(i)));
+                String value = values.get(i).isEmpty() ? "empty" : values.get(i);
+                parts.add(shown.get(i).name() + " is " + value);
             }
             String name = parts.isEmpty() ? "any state" : String.join(", ", parts);
             String count = state.get(groups.size());
@@ -103,36 +89,25 @@ final class States {
             return List.of();
         }
         String query =
-                "SELECT %s, count(*) FROM %s WHERE %s AND (%s) AND CASE WHEN %s THEN 0 ELSE 1 END = 1 GROUP BY 1 ORDER BY 1 LIMIT %s"
+                "SELECT %s, count(*)%s AND CASE WHEN %s THEN 0 ELSE 1 END = 1 GROUP BY 1 ORDER BY 1 LIMIT "
                         .formatted(
                                 subject.dialect().quoted(names.get(0)),
-                                subject.table(),
-                                subject.description().hasNumber(),
-                                subject.columns().where(),
-                                when,
-                                VALUES_MAX);
-        return subject.session().rows(query).stream()
-                .map(
-                        state ->
-                                "numbered rows whose %s is %s do not meet the condition (when): %s. A row that reaches this state before it has its number never gets one. Write a condition that stays true in all later states, such as finalized_at IS NOT NULL"
-                                        .formatted(
-                                                names.get(0),
-                                                state.get(0).isEmpty() ? "empty" : state.get(0),
-                                                state.get(1)))
-                .toList();
+                                subject.numberedRows(),
+                                when);
+        List<String> faults = new ArrayList<>();
+        for (List<String> row : subject.session().rows(query + VALUES_MAX)) {
+            String state = row.get(0).isEmpty() ? "empty" : row.get(0);
+            faults.add(
+                    "numbered rows whose %s is %s do not meet the condition (when): %s. A row that reaches this state before it has its number never gets one. Write a condition that stays true in all later states, such as finalized_at IS NOT NULL"
+                            .formatted(names.get(0), state, row.get(1)));
+        }
+        return faults;
     }
 
     private static boolean hasFewValues(Subject subject, Field field, String rows)
             throws SQLException {
+        String sql = "SELECT DISTINCT " + subject.dialect().quoted(field.name()) + rows + " LIMIT ";
         return !field.type().matches("(date|time|json|xml|bytea|.*blob).*")
-                && subject.session()
-                                .rows(
-                                        "SELECT DISTINCT "
-                                                + subject.dialect().quoted(field.name())
-                                                + rows
-                                                + " LIMIT "
-                                                + (VALUES_MAX + 1))
-                                .size()
-                        <= VALUES_MAX;
+                && subject.session().rows(sql + (VALUES_MAX + 1)).size() <= VALUES_MAX;
     }
 }

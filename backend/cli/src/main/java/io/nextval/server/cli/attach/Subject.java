@@ -19,6 +19,7 @@ import io.nextval.sql.model.Numbering;
 
 import org.jspecify.annotations.Nullable;
 
+import io.nextval.numbering.sql.database.Connections;
 import java.sql.SQLException;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -100,7 +101,7 @@ record Subject(
                     described,
                     "row-level security may hide its greatest numbers. Connect as a user with BYPASSRLS");
         }
-        SqlTable rows = rows(session, withKey(described, null));
+        SqlTable rows = rows(session, described.withKey(null));
         Field number = catalog.field(described.columns().number());
         if (number == null || number.expression() != null) {
             throw refusal(
@@ -189,28 +190,6 @@ record Subject(
         return new SqlTable(session, description, description.shape()::createStatement);
     }
 
-    static InvoiceTable withKey(InvoiceTable table, @Nullable String key) {
-        JdbcColumns c = table.columns();
-        return new InvoiceTable(
-                table.database(),
-                table.sequence(),
-                new JdbcColumns(
-                        c.table(),
-                        c.id(),
-                        key,
-                        c.number(),
-                        c.placeholder(),
-                        c.series(),
-                        c.date(),
-                        c.setsDate(),
-                        c.timestampZone(),
-                        c.where(),
-                        c.when(),
-                        c.orderBy(),
-                        c.touch()),
-                table.databaseName());
-    }
-
     static StartupException refusal(InvoiceTable table, String problem) {
         return new StartupException(
                 StartupException.EXIT_USAGE, "cannot attach " + table + ": " + problem);
@@ -266,7 +245,7 @@ record Subject(
     /** Reads the table with the key column under which it has been numbered, if it has one. */
     SqlTable keyedRows() throws SQLException {
         String column = guard != null && catalog.field(guard.key()) != null ? guard.key() : keySql;
-        return catalog.field(column) == null ? rows : rows(session, withKey(described, column));
+        return catalog.field(column) == null ? rows : rows(session, described.withKey(column));
     }
 
     /** The mark of the table's triggers. */
@@ -339,16 +318,15 @@ record Subject(
      * PostgreSQL.
      */
     List<List<String>> readOnly(List<String> first, String query) throws SQLException {
-        return rows.database()
-                .transaction(
-                        false,
-                        connection -> {
-                            if (dialect instanceof PostgresDialect) {
-                                session.execute("SET TRANSACTION READ ONLY");
-                            }
-                            session.execute(first);
-                            return session.rows(query);
-                        });
+        Connections.Work<List<List<String>>> work =
+                connection -> {
+                    if (dialect instanceof PostgresDialect) {
+                        session.execute("SET TRANSACTION READ ONLY");
+                    }
+                    session.execute(first);
+                    return session.rows(query);
+                };
+        return rows.database().transaction(false, work);
     }
 
     boolean isValid(String condition) {
@@ -358,5 +336,17 @@ record Subject(
     boolean hasRow(String condition) throws SQLException {
         return !session.rows("SELECT 1 FROM " + table() + " WHERE " + condition + " LIMIT 1")
                 .isEmpty();
+    }
+
+    /** The FROM and WHERE for the sequence's rows with a number. */
+    String numberedRows() {
+        return " FROM %s WHERE %s AND (%s)"
+                .formatted(table(), description().hasNumber(), columns().where());
+    }
+
+    String count(String condition) throws SQLException {
+        return session.rows("SELECT count(*) FROM " + table() + " WHERE " + condition)
+                .get(0)
+                .get(0);
     }
 }

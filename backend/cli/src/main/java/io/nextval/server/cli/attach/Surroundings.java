@@ -9,6 +9,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Reads from the catalog why the migration would fail, or harm its surroundings. One thread. */
 record Surroundings(
@@ -169,14 +170,10 @@ record Surroundings(
                             "with binlog_format = STATEMENT, a replica would compute other keys for the rows. Set binlog_format to ROW or MIXED");
         }
 
-        if (migration.hasUniqueCheck()
-                && session.holds("@@log_bin AND @@global.binlog_format = 'MIXED'")) {
-            (migration.hadUniqueCheck() ? findings.notes : findings.harms)
-                    .add(
-                            "with binlog_format = MIXED, the trigger that keeps the numbers unique locks other invoices, and can deadlock with the application. Add --strict-guard, which needs no such trigger, or set binlog_format to ROW");
-        }
         List<String> statements =
-                migration.all().stream().flatMap(step -> step.statements().stream()).toList();
+                Stream.concat(migration.effective().stream(), migration.record().stream())
+                        .flatMap(step -> step.statements().stream())
+                        .toList();
         if (statements.stream().anyMatch(sql -> !sql.startsWith("UPDATE"))
                 && session.rows("SHOW GLOBAL VARIABLES LIKE 'wsrep_on'")
                         .contains(List.of("wsrep_on", "ON"))) {

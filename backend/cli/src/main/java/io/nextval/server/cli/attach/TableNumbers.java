@@ -35,7 +35,7 @@ final class TableNumbers implements Iterable<TableNumbers.Item>, AutoCloseable {
                     .thenComparingLong(Item::rank)
                     .thenComparing(Item::isOutside);
 
-    private static final Codec<Item> CODEC =
+    static final Codec<Item> CODEC =
             new Codec<>() {
                 @Override
                 public void write(ByteBuffer out, Item item) {
@@ -126,16 +126,8 @@ final class TableNumbers implements Iterable<TableNumbers.Item>, AutoCloseable {
                     } else {
                         counts.unfit++;
                         counts.addOld(row.key() != null);
-                        unfit.add(
-                                () ->
-                                        "id "
-                                                + row.id()
-                                                + counts.place
-                                                + " has "
-                                                + text
-                                                + (row.problem() == null
-                                                        ? ""
-                                                        : ", and " + row.problem()));
+                        String problem = row.problem() == null ? "" : ", and " + row.problem();
+                        unfit.add(() -> "id " + row.id() + counts.place + " has " + text + problem);
                     }
                 });
     }
@@ -210,6 +202,7 @@ final class TableNumbers implements Iterable<TableNumbers.Item>, AutoCloseable {
     }
 
     void add(Position counter) {
+
         items.add(
                 new Item(
                         counter.series(),

@@ -1,5 +1,6 @@
 package io.nextval.server.cli.attach;
 
+import io.nextval.sql.model.Numbering;
 import io.nextval.numbering.sql.SqlTable;
 import io.nextval.numbering.sql.catalog.Guard;
 import io.nextval.numbering.sql.catalog.TakeoverRecord;
@@ -13,10 +14,10 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * One table of a run: what it lacks, and the steps that change it. One thread.
@@ -89,12 +90,8 @@ final class TablePlan {
         } else if ((isTakenOver || isInferred) && !isStrict && subject.takeover() == null) {
             record = null;
         }
-        return new Migration.Aim(
-                sequence.definition().numbering(),
-                isInferred,
-                request.notifies(),
-                isStrict,
-                record);
+        Numbering numbering = sequence.definition().numbering();
+        return new Migration.Aim(numbering, isInferred, request.notifies(), isStrict, record);
     }
 
     Subject subject() {
@@ -138,18 +135,24 @@ final class TablePlan {
     /** Says how a row loses a wrong number, so that the numbering gives it a new one. */
     String renumbering() {
         String key = subject.keySql();
-        return "%s: UPDATE %s SET %s = %s%s WHERE %s = ID"
-                .formatted(
-                        subject.guard() == null
-                                ? "Run this"
-                                : "Run this as a correction (docs/reference/attach.md#correct-a-numbered-row)",
-                        subject.table(),
-                        subject.columns().number(),
-                        subject.blank(),
-                        key.equals(subject.columns().id()) || !subject.hasKeyColumn()
-                                ? ""
-                                : ", " + key + " = " + subject.newKey(),
-                        subject.columns().id());
+        String sql =
+                "UPDATE "
+                        + subject.table()
+                        + " SET "
+                        + subject.columns().number()
+                        + " = "
+                        + subject.blank();
+        if (subject.hasKeyColumn() && !key.equals(subject.columns().id())) {
+            sql += ", " + key + " = " + subject.newKey();
+        }
+        String how = " as a correction (docs/reference/attach.md#correct-a-numbered-row)";
+        return "Run this"
+                + (subject.guard() == null ? "" : how)
+                + ": "
+                + sql
+                + " WHERE "
+                + subject.columns().id()
+                + " = ID";
     }
 
     /**
@@ -194,11 +197,8 @@ final class TablePlan {
         noteLimits();
         states.addAll(States.of(subject, request.accepted().oldNumbers(), findings));
         String script = migration.script(migration.steps());
-        report.section(
-                "Migration",
-                (script.isEmpty() ? "-- The table lacks nothing." : Migration.HEADER + script)
-                        .lines()
-                        .toList());
+        String shown = script.isEmpty() ? "-- The table lacks nothing." : Migration.HEADER + script;
+        report.section("Migration", shown.lines().toList());
         // A repeated run must not empty the file of the first.
         if (!script.isEmpty()) {
             write(files.migrationFile(), Migration.HEADER + script + '\n');
@@ -229,12 +229,9 @@ final class TablePlan {
         summary.add(
                 "Checked: %s old numbers against the format and the counters."
                         .formatted(counts.record().oldRows()));
-        summary.add(
-                "Checked: the constraints and indexes on %s%s: %s."
-                        .formatted(
-                                subject.columns().number(),
-                                isAttached ? " alone" : "",
-                                judged.isEmpty() ? "none" : String.join(", ", judged)));
+        String column = subject.columns().number() + (isAttached ? " alone: " : ": ");
+        String names = judged.isEmpty() ? "none" : String.join(", ", judged);
+        summary.add("Checked: the constraints and indexes on " + column + names + '.');
         checkTriggers(privileges.showTriggers(), isAttached);
         summary.add(
                 "Not checked: the application's own statements. Run its tests on an attached staging copy.");
@@ -267,17 +264,9 @@ final class TablePlan {
         for (Step step : migration.steps()) {
             if (step instanceof Step.Keys keys) {
                 String rows = subject.hasKeyColumn() ? keys.condition() : keys.rows();
-                Object count =
-                        subject.session()
-                                .values(
-                                        "SELECT count(*) FROM "
-                                                + subject.table()
-                                                + " WHERE "
-                                                + rows)
-                                .get(0);
                 findings.notes.add(
                         "giving keys to %s rows runs the table's UPDATE triggers for each of them, and so does storing each number. The triggers must allow that for a final row, in a session without the application's settings"
-                                .formatted(count));
+                                .formatted(subject.count(rows)));
             }
         }
     }
@@ -295,14 +284,13 @@ final class TablePlan {
             findings.notes.add(
                     "the strict guard also refuses the numbering of releases before 0.7.0, so upgrade every instance of it first");
         }
-        Stream.of(subject.columns().series(), subject.columns().date())
-                .filter(sql -> sql != null && subject.catalog().field(sql) == null)
-                .forEach(
-                        sql ->
-                                findings.notes.add(
-                                        "the guard refuses a change of "
-                                                + sql
-                                                + " only if an UPDATE of this table causes it. It cannot keep the value when NULL is written, or see a change in another table"));
+        for (String sql : Arrays.asList(subject.columns().series(), subject.columns().date())) {
+            if (sql != null && subject.catalog().field(sql) == null) {
+                findings.notes.add(
+                        "the guard refuses a change of %s only if an UPDATE of this table causes it. It cannot keep the value when NULL is written, or see a change in another table"
+                                .formatted(sql));
+            }
+        }
     }
 
     /** Makes the checks of the numbering, for the table as it is. */
@@ -350,9 +338,8 @@ final class TablePlan {
             }
         }
         findings.doubts.addAll(warnings(true));
-        String left =
-                KeySwitch.awaitRowsWithoutKey(
-                        subject, isInferred ? request.patience() : Duration.ZERO);
+        Duration patience = isInferred ? request.patience() : Duration.ZERO;
+        String left = KeySwitch.awaitRowsWithoutKey(subject, patience);
         if (!left.equals("0")) {
             findings.doubts.add(
                     "due rows without a key: "
@@ -375,24 +362,17 @@ final class TablePlan {
     }
 
     private List<String> warnings(boolean withKey) throws SQLException {
-        SqlTable rows =
-                Subject.rows(
-                        subject.session(),
-                        Subject.withKey(subject.described(), withKey ? subject.keySql() : null));
+        InvoiceTable table = subject.described().withKey(withKey ? subject.keySql() : null);
+        SqlTable rows = Subject.rows(subject.session(), table);
         rows.useZone(sequence.zone());
-        // The user has accepted a table that cannot have this index, by making its guard strict.
         return rows.warnings().stream()
-                .filter(
-                        each ->
-                                !(isStrict
-                                        && migration.lacksUniqueIndex()
-                                        && each.contains("unique constraint")))
+                .filter(each -> !(findings.acceptsNoIndex && each.contains("unique constraint")))
                 .toList();
     }
 
     /** Prints the table file, and what comes next or undoes the run. */
     void finish(boolean hasApplied) throws IOException {
-        InvoiceTable table = Subject.withKey(subject.described(), subject.keySql());
+        InvoiceTable table = subject.described().withKey(subject.keySql());
         String text = TableFileText.of(table, files.passwordFile());
         report.section("Table file", text.lines().toList());
         if (hasApplied) {

@@ -23,15 +23,9 @@ final class Tally {
 
     /** Returns one line, or none if nothing was counted. */
     List<String> report(String what, String remedy) {
+        String shown = String.join("; ", examples) + (count > EXAMPLES_MAX ? "; and more" : "");
         return count == 0
                 ? List.of()
-                : List.of(
-                        "%s: %s (%s%s). %s"
-                                .formatted(
-                                        what,
-                                        count,
-                                        String.join("; ", examples),
-                                        count > EXAMPLES_MAX ? "; and more" : "",
-                                        remedy));
+                : List.of(what + ": " + count + " (" + shown + "). " + remedy);
     }
 }

@@ -16,6 +16,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
@@ -44,6 +45,7 @@ record UniqueNumbers(Subject subject, Numbering numbering, boolean isStrict, Fin
     /** A strict guard leaves the numbers to the numbering, which gives none twice. */
     private void reportNoIndex(String finding) {
         findings.add(findings.doubts, finding, isStrict, "--strict-guard");
+        findings.acceptsNoIndex = isStrict;
     }
 
     /** Whether an index may cover two counters. The command replaces its own indexes itself. */
@@ -59,16 +61,13 @@ record UniqueNumbers(Subject subject, Numbering numbering, boolean isStrict, Fin
 
     /** Whether a unique index refuses numbers that the sequence gives. */
     boolean isTooStrict(Index index) {
+        Set<Field> shared = new HashSet<>(Set.of(subject.number()));
+        if (needsPeriod() && field(series()) != null) {
+            shared.add(field(series()));
+        }
         return (series() != null || needsPeriod())
                 && spansCounters(index)
-                && index.parts().stream()
-                        .map(subject.catalog()::field)
-                        .allMatch(
-                                field ->
-                                        field != null
-                                                && (field.equals(field(subject.columns().number()))
-                                                        || (needsPeriod()
-                                                                && field.equals(field(series())))));
+                && index.parts().stream().map(this::field).allMatch(shared::contains);
     }
 
     private @Nullable Field field(@Nullable String sql) {
@@ -94,13 +93,13 @@ record UniqueNumbers(Subject subject, Numbering numbering, boolean isStrict, Fin
             parts.add(isPlain ? series : subject.dialect().seriesOrEmpty(series));
         }
         if (needsPeriod() && date != null) {
+            Dialect dialect = subject.dialect();
             Dialect.Period period =
-                    subject.dialect()
-                            .period(
-                                    subject.dialect().quoted(date.name()),
-                                    date.type(),
-                                    numbering,
-                                    subject.timestampZone());
+                    dialect.period(
+                            dialect.quoted(date.name()),
+                            date.type(),
+                            numbering,
+                            subject.timestampZone());
             parts.add('(' + period.sql() + ')');
             if (!period.isExact()) {
                 findings.notes.add(
@@ -133,26 +132,27 @@ record UniqueNumbers(Subject subject, Numbering numbering, boolean isStrict, Fin
         if (series() != null) {
             values.add(0, index.parts().get(0));
         }
+        String shown =
+                values.get(0)
+                        + " AS a"
+                        + (values.size() == 1 ? "" : ", " + values.get(1) + " AS b");
+        String rows =
+                subject.table()
+                        + " WHERE "
+                        + index.predicate()
+                        + " AND "
+                        + String.join(" IS NOT NULL AND ", compared);
         String sql =
-                "SELECT DISTINCT * FROM (SELECT %s, count(*) OVER (PARTITION BY %s) AS copies FROM %s WHERE %s AND %s IS NOT NULL) AS nextval_rows WHERE copies > 1"
-                        .formatted(
-                                values.size() == 1
-                                        ? values.get(0) + " AS a"
-                                        : values.get(0) + " AS a, " + values.get(1) + " AS b",
-                                String.join(", ", compared),
-                                subject.table(),
-                                index.predicate(),
-                                String.join(" IS NOT NULL AND ", compared));
+                "SELECT DISTINCT * FROM (SELECT %s, count(*) OVER (PARTITION BY %s) AS copies FROM %s IS NOT NULL) AS nextval_rows WHERE copies > 1"
+                        .formatted(shown, String.join(", ", compared), rows);
         Set<String> terms = new LinkedHashSet<>();
         try (Statement statement = subject.session().connection().createStatement();
                 ResultSet row = statement.executeQuery(sql + " LIMIT " + (DUPLICATES_MAX + 1))) {
             while (row.next()) {
                 List<String> equal = new ArrayList<>();
                 for (int i = 0; i < values.size(); i++) {
-                    equal.add(
-                            values.get(i)
-                                    + " = "
-                                    + subject.dialect().literalOf(row.getObject(i + 1)));
+                    String literal = subject.dialect().literalOf(row.getObject(i + 1));
+                    equal.add(values.get(i) + " = " + literal);
                 }
                 terms.add(" AND NOT (" + String.join(" AND ", equal) + ")");
             }

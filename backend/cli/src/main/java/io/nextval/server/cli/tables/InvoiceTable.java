@@ -41,6 +41,29 @@ public record InvoiceTable(
         return columns.table();
     }
 
+    /** Returns the same table with another key column, or with none. */
+    public InvoiceTable withKey(@Nullable String key) {
+        JdbcColumns c = columns;
+        return new InvoiceTable(
+                database,
+                sequence,
+                new JdbcColumns(
+                        c.table(),
+                        c.id(),
+                        key,
+                        c.number(),
+                        c.placeholder(),
+                        c.series(),
+                        c.date(),
+                        c.setsDate(),
+                        c.timestampZone(),
+                        c.where(),
+                        c.when(),
+                        c.orderBy(),
+                        c.touch()),
+                databaseName);
+    }
+
     /** Returns the sequence's name in the form of the driver's numbering. */
     public SequenceName sequenceName() {
         return new SequenceName(Objects.requireNonNull(sequence.schema()), sequence.name());
