@@ -85,9 +85,8 @@ public final class Attachment {
         } else if (request.switches() && !subject.hasKeyColumn()) {
             throw Subject.refusal(
                     table,
-                    "it has no column "
-                            + subject.keySql()
-                            + " yet, so no instance can use it. Run the command without --switch first");
+                    "it has no column %s yet, so no instance can use it. Run the command without --switch first"
+                            .formatted(subject.keySql()));
         }
         return subject;
     }
@@ -266,9 +265,8 @@ public final class Attachment {
         } else if (withheld > 0) {
             findings.doubts.addAll(
                     comparison.behind(
-                            "The numbering already runs on this table, so "
-                                    + withheld
-                                    + " of them were not moved. Correct a row that has got another series or date, and otherwise run its statement above"));
+                            "The numbering already runs on this table, so %s of them were not moved. Correct a row that has got another series or date, and otherwise run its statement above"
+                                    .formatted(withheld)));
         } else if (creation.isEmpty() && comparison.countersBehind() == 0) {
             out.accept("-- The sequence exists, and no counter is behind the table.");
         }

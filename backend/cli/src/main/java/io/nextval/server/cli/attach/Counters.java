@@ -83,16 +83,13 @@ record Counters(Session cluster, SequenceName sequence, SequenceDefinition defin
         }
         String from = "";
         while (true) {
+            String sql =
+                    "SELECT series, period_start, last_value, is_called, forgotten_up_to FROM nextval.series";
+            sql += OF_SEQUENCE + (from.isEmpty() ? "" : " AND series >= ?");
+            List<?> values =
+                    from.isEmpty() ? names() : List.of(sequence.schema(), sequence.name(), from);
             List<List<String>> page =
-                    cluster.rows(
-                            "SELECT series, period_start, last_value, is_called, forgotten_up_to FROM nextval.series"
-                                    + OF_SEQUENCE
-                                    + (from.isEmpty() ? "" : " AND series >= ?")
-                                    + " ORDER BY series LIMIT "
-                                    + COUNTERS_PAGE,
-                            from.isEmpty()
-                                    ? names()
-                                    : List.of(sequence.schema(), sequence.name(), from));
+                    cluster.rows(sql + " ORDER BY series LIMIT " + COUNTERS_PAGE, values);
             for (List<String> row : page) {
                 int period =
                         row.get(1).isEmpty() ? Days.NONE : Days.of(LocalDate.parse(row.get(1)));
@@ -139,13 +136,10 @@ record Counters(Session cluster, SequenceName sequence, SequenceDefinition defin
     }
 
     private String statement(String number, String series, String date) {
-        return "SELECT advance(%s, %s, %s%s%s)"
-                .formatted(
-                        SqlQuotes.literal(sequence.readable()),
-                        number,
-                        SqlQuotes.literal(Takeover.REASON),
-                        definition.numbering().series() ? ", series => " + series : "",
-                        definition.numbering().needsDate() ? ", on_date => " + date : "");
+        String sql = "SELECT advance(" + SqlQuotes.literal(sequence.readable()) + ", " + number;
+        sql += ", " + SqlQuotes.literal(Takeover.REASON);
+        sql += definition.numbering().series() ? ", series => " + series : "";
+        return sql + (definition.numbering().needsDate() ? ", on_date => " + date : "") + ')';
     }
 
     /** Whether the sequence has issued a number. */
@@ -196,13 +190,8 @@ record Counters(Session cluster, SequenceName sequence, SequenceDefinition defin
 
     private List<RowKey> inferredKeys(String condition) throws SQLException {
         List<RowKey> keys = new ArrayList<>();
-        String sql =
-                "SELECT key FROM nextval.numbers"
-                        + OF_SEQUENCE
-                        + condition
-                        + " LIMIT "
-                        + COUNTERS_PAGE;
-        for (List<String> row : cluster.rows(sql, names())) {
+        String sql = "SELECT key FROM nextval.numbers" + OF_SEQUENCE + condition;
+        for (List<String> row : cluster.rows(sql + " LIMIT " + COUNTERS_PAGE, names())) {
             RowKey key = RowKey.parse(row.get(0));
             if (key != null && !key.name().equals(RowKey.KEYED)) {
                 keys.add(key);
@@ -250,13 +239,11 @@ record Counters(Session cluster, SequenceName sequence, SequenceDefinition defin
                             + (ascends ? ">= ? ORDER BY number" : "<= ? ORDER BY number DESC");
             sql += " LIMIT " + ACCOUNTS_PAGE;
             for (List<String> row : cluster.rows(sql, values)) {
+                long first = rank(Long.parseLong(row.get(0)));
+                long last = rank(Long.parseLong(row.get(1)));
                 page.add(
                         new Entry(
-                                rank(Long.parseLong(row.get(0))),
-                                rank(Long.parseLong(row.get(1))),
-                                row.get(2).equals("skipped"),
-                                row.get(3),
-                                row.get(4)));
+                                first, last, row.get(2).equals("skipped"), row.get(3), row.get(4)));
             }
             isComplete = page.size() < ACCOUNTS_PAGE;
         }

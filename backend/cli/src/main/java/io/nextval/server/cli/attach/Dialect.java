@@ -73,7 +73,7 @@ sealed interface Dialect permits PostgresDialect, MySqlDialect, SqliteDialect {
 
     /** The condition for a key that is NULL, blank or the nil UUID. */
     default String lacksKey(Field key, String value) {
-        return "coalesce(%s, '') IN ('', '%s')".formatted(keyDigits(key, value), NIL);
+        return "coalesce(%s, '')\n      IN ('', '%s')".formatted(keyDigits(key, value), NIL);
     }
 
     /** The opposite of {@link #lacksKey}. */

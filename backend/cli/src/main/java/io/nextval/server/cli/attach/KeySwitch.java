@@ -1,9 +1,9 @@
 package io.nextval.server.cli.attach;
 
-import io.nextval.numbering.sql.SqlTable;
 import io.nextval.numbering.Document;
 import io.nextval.numbering.DocumentTable;
 import io.nextval.numbering.RowKey;
+import io.nextval.numbering.sql.SqlTable;
 
 import java.sql.SQLException;
 import java.time.Duration;
@@ -53,9 +53,8 @@ final class KeySwitch {
         return List.of(
                 "1. Add the column %s, without a default.%s"
                         .formatted(subject.keySql(), hasColumn ? " This is done." : ""),
-                "2. Give every instance that numbers this table release 0.6.0 or later, and key-column = "
-                        + subject.keySql()
-                        + ".",
+                "2. Give every instance that numbers this table release 0.6.0 or later, and key-column = %s."
+                        .formatted(subject.keySql()),
                 "3. When no other instance runs any more, run this command again with --apply --switch.");
     }
 

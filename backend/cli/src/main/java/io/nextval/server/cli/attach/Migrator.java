@@ -1,6 +1,8 @@
 package io.nextval.server.cli.attach;
 
+import io.nextval.numbering.sql.catalog.TableCatalog.Field;
 import io.nextval.numbering.sql.columns.ColumnType;
+import io.nextval.numbering.sql.database.Connections;
 import io.nextval.numbering.sql.database.Database;
 import io.nextval.numbering.sql.database.QuestionMarks;
 import io.nextval.server.config.StartupException;
@@ -8,8 +10,6 @@ import io.nextval.server.config.StartupException;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
 
-import io.nextval.numbering.sql.database.Connections;
-import io.nextval.numbering.sql.catalog.TableCatalog.Field;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

@@ -273,15 +273,11 @@ record MySqlDialect(boolean isMariaDb) implements Dialect {
     }
 
     private static String period(String date, Numbering numbering) {
+        String start =
+                " - INTERVAL %s DAY - INTERVAL %s MONTH"
+                        .formatted(numbering.startDay() - 1, numbering.startMonth() - 1);
         return switch (numbering.per()) {
-            case YEAR ->
-                    numbering.isFiscal()
-                            ? "YEAR(%s - INTERVAL %s DAY - INTERVAL %s MONTH)"
-                                    .formatted(
-                                            date,
-                                            numbering.startDay() - 1,
-                                            numbering.startMonth() - 1)
-                            : "YEAR(" + date + ")";
+            case YEAR -> "YEAR(" + date + (numbering.isFiscal() ? start : "") + ")";
             case MONTH -> "EXTRACT(YEAR_MONTH FROM " + date + ")";
             case WEEK -> "YEARWEEK(" + date + ", 3)";
             case DAY, NONE -> "TO_DAYS(" + date + ")";
@@ -359,14 +355,19 @@ record MySqlDialect(boolean isMariaDb) implements Dialect {
                     what.group(1).equals("INDEX")
                             ? "statistics WHERE index_name"
                             : "columns WHERE column_name";
+            String found =
+                    "SELECT 1 FROM information_schema." + list + " = '" + what.group(2) + "'";
+            found +=
+                    " AND table_schema = "
+                            + schema(relation)
+                            + " AND table_name = "
+                            + literal(relation.name());
             all.add(
-                    "SET @nextval_drop = IF(EXISTS (SELECT 1 FROM information_schema.%s = '%s' AND table_schema = %s AND table_name = %s), %s, 'DO 0')"
-                            .formatted(
-                                    list,
-                                    what.group(2),
-                                    schema(relation),
-                                    literal(relation.name()),
-                                    literal(drop)));
+                    "SET @nextval_drop = IF(EXISTS ("
+                            + found
+                            + "), "
+                            + literal(drop)
+                            + ", 'DO 0')");
             all.addAll(List.of("PREPARE nextval_drop FROM @nextval_drop", "EXECUTE nextval_drop"));
         }
         return all;

@@ -4,12 +4,12 @@ import io.nextval.numbering.Document;
 import io.nextval.numbering.sql.SqlTable;
 import io.nextval.numbering.sql.catalog.Triggers;
 import io.nextval.numbering.sql.columns.TableDescription;
+import io.nextval.numbering.sql.database.Connections;
 import io.nextval.numbering.sql.database.Database;
 import io.nextval.numbering.sql.database.QuestionMarks;
 
 import org.jspecify.annotations.Nullable;
 
-import io.nextval.numbering.sql.database.Connections;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;

@@ -47,18 +47,15 @@ record SequencePlan(SequenceDefinition definition, List<String> statements) {
                     || wanted.increment() != existing.increment()) {
                 throw Subject.refusal(
                         table,
-                        "the sequence "
-                                + name
-                                + " exists with other options. Leave out --sequence-options, or change it with ALTER SEQUENCE. If it has issued no number, you can instead run ALTER SEQUENCE %1$s NO PROTECTED; DROP SEQUENCE %1$s, and add --take-over-again"
-                                        .formatted(table.sequence().toSql()));
+                        "the sequence %2$s exists with other options. Leave out --sequence-options, or change it with ALTER SEQUENCE. If it has issued no number, you can instead run ALTER SEQUENCE %1$s NO PROTECTED; DROP SEQUENCE %1$s, and add --take-over-again"
+                                .formatted(table.sequence().toSql(), name));
             }
             plan = new SequencePlan(existing, List.of());
         } else if (options == null) {
             throw Subject.refusal(
                     table,
-                    "the sequence "
-                            + name
-                            + " does not exist. Check its name, or give its options, as in --sequence-options \"PER YEAR FORMAT 'INV-{YYYY}-{N:4}'\". For plain numbers, give an empty text");
+                    "the sequence %s does not exist. Check its name, or give its options, as in --sequence-options \"PER YEAR FORMAT 'INV-{YYYY}-{N:4}'\". For plain numbers, give an empty text"
+                            .formatted(name));
         } else {
             plan = define(table, options);
         }

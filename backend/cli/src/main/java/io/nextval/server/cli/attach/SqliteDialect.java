@@ -72,7 +72,7 @@ final class SqliteDialect implements Dialect {
 
     @Override
     public String keyDigits(Field key, String value) {
-        return "lower(CASE typeof(%1$s) WHEN 'blob' THEN hex(%1$s) ELSE replace(trim(%1$s), '-', '') END)"
+        return "lower(CASE typeof(%1$s) WHEN 'blob' THEN hex(%1$s)\n      ELSE replace(trim(%1$s), '-', '') END)"
                 .formatted(value);
     }
 

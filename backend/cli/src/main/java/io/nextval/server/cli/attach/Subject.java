@@ -11,6 +11,7 @@ import io.nextval.numbering.sql.catalog.TableCatalog.Relation;
 import io.nextval.numbering.sql.catalog.TakeoverRecord;
 import io.nextval.numbering.sql.catalog.Triggers;
 import io.nextval.numbering.sql.columns.TableDescription;
+import io.nextval.numbering.sql.database.Connections;
 import io.nextval.numbering.sql.database.JdbcColumns;
 import io.nextval.rules.SqlQuotes;
 import io.nextval.server.cli.tables.InvoiceTable;
@@ -19,7 +20,6 @@ import io.nextval.sql.model.Numbering;
 
 import org.jspecify.annotations.Nullable;
 
-import io.nextval.numbering.sql.database.Connections;
 import java.sql.SQLException;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -75,18 +75,13 @@ record Subject(
                 switch (product) {
                     case "PostgreSQL" -> new PostgresDialect();
                     case "MySQL", "MariaDB" ->
-                            new MySqlDialect(
-                                    session.rows("SELECT VERSION()")
-                                            .get(0)
-                                            .get(0)
-                                            .contains("MariaDB"));
+                            new MySqlDialect(session.holds("VERSION() LIKE '%MariaDB%'"));
                     case "SQLite" -> new SqliteDialect();
                     default ->
                             throw refusal(
                                     described,
-                                    "the command supports PostgreSQL, MySQL, MariaDB and SQLite, not "
-                                            + product
-                                            + ". Add the key column and the unique constraints by hand");
+                                    "the command supports PostgreSQL, MySQL, MariaDB and SQLite, not %s. Add the key column and the unique constraints by hand"
+                                            .formatted(product));
                 };
         TableCatalog catalog = TableCatalog.read(session.connection(), described.name());
         if (catalog == null) {
@@ -168,9 +163,8 @@ record Subject(
                             .formatted(sql, names.isEmpty() ? "1" : names, table(), alias()))) {
                 throw refusal(
                         described,
-                        "a trigger cannot evaluate "
-                                + sql
-                                + ". Name the table's columns without its schema, and use no comment");
+                        "a trigger cannot evaluate %s. Name the table's columns without its schema, and use no comment"
+                                .formatted(sql));
             }
         }
     }
@@ -264,11 +258,11 @@ record Subject(
 
     /** The columns that select a row's counter. */
     Set<Field> counterFields() {
-        return catalog.mentioned(
-                catalog.expanded(
-                        Objects.toString(columns().series(), "")
-                                + ' '
-                                + Objects.toString(columns().date(), "")));
+        String sql =
+                Objects.toString(columns().series(), "")
+                        + ' '
+                        + Objects.toString(columns().date(), "");
+        return catalog.mentioned(catalog.expanded(sql));
     }
 
     boolean hasKeyColumn() {

@@ -7,6 +7,7 @@ import io.nextval.numbering.sql.database.Database;
 
 import java.sql.SQLException;
 import java.util.List;
+import java.util.StringJoiner;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -74,27 +75,19 @@ record Surroundings(
         }
         try {
             if (subject.dialect() instanceof PostgresDialect) {
-                String parts =
-                        index.parts().stream()
-                                .map(
-                                        part ->
-                                                '('
-                                                        + part.replaceFirst(
-                                                                "(?i)\\s+(asc|desc)$", "")
-                                                        + ") IS NULL")
-                                .collect(Collectors.joining(" AND "));
+                StringJoiner parts = new StringJoiner(") IS NULL AND (", "(", ") IS NULL");
+                index.parts()
+                        .forEach(part -> parts.add(part.replaceFirst("(?i)\\s+(asc|desc)$", "")));
                 return subject.catalog().leaves().isEmpty()
                         || !isImmutable("CAST(ctid AS text) IS NULL")
-                        || (isImmutable(parts) && isImmutable(index.predicate()));
+                        || (isImmutable(parts.toString()) && isImmutable(index.predicate()));
             }
             // The copy belongs to the connection, and has the name that a condition may contain.
             String copy =
                     "CREATE TABLE temp.%s AS SELECT * FROM %s WHERE 1 = 0"
                             .formatted(subject.alias(), subject.table());
-            return !subject.readOnly(
-                            List.of(copy, index.create("temp.nextval_trial", subject.alias())),
-                            "SELECT 1")
-                    .isEmpty();
+            String trial = index.create("temp.nextval_trial", subject.alias());
+            return !subject.readOnly(List.of(copy, trial), "SELECT 1").isEmpty();
         } catch (SQLException e) {
             if (Database.isOfServer(e)) {
                 throw e;
@@ -110,16 +103,15 @@ record Surroundings(
      */
     private boolean isImmutable(String condition) throws SQLException {
         Relation leaf = subject.catalog().leaves().get(0);
-        String plan =
-                "EXPLAIN SELECT 1 FROM ONLY %s AS %s WHERE %3$s IS NULL AND %3$s IS NOT NULL"
-                        .formatted(
-                                subject.sql(leaf),
-                                subject.alias(),
-                                "CASE WHEN " + condition + " THEN 1 END");
-        return (!leaf.equals(subject.catalog().relation())
-                        && !subject.session().accepts(plan)) // no privilege
-                || subject.readOnly(List.of("SET LOCAL constraint_exclusion = on"), plan).stream()
-                        .anyMatch(line -> line.get(0).contains("One-Time Filter: false"));
+        String value = "CASE WHEN " + condition + " THEN 1 END";
+        String plan = "EXPLAIN SELECT 1 FROM ONLY " + subject.sql(leaf) + " AS " + subject.alias();
+        plan += " WHERE " + value + " IS NULL AND " + value + " IS NOT NULL";
+        if (subject.catalog().isPartitioned() && !subject.session().accepts(plan)) {
+            return true; // the user may read only the parent
+        }
+        List<List<String>> lines =
+                subject.readOnly(List.of("SET LOCAL constraint_exclusion = on"), plan);
+        return lines.toString().contains("One-Time Filter: false");
     }
 
     private void checkChildren() throws SQLException {

@@ -20,24 +20,21 @@ final class TableFileText {
 
     /** Refuses a description that a table file or a report would change. */
     static void check(InvoiceTable table) {
-        values(table, table.database().passwordFile())
-                .forEach(
-                        (key, value) -> {
-                            if (!PlainText.isPlain(value)) {
-                                throw Subject.refusal(
-                                        table,
-                                        "write %s on one line, and without tabs or other control characters, as a table file has it"
-                                                .formatted(key.key()));
-                            }
-                        });
+        for (Map.Entry<TableKey, String> each :
+                values(table, table.database().passwordFile()).entrySet()) {
+            if (!PlainText.isPlain(each.getValue())) {
+                throw Subject.refusal(
+                        table,
+                        "write %s on one line, and without tabs or other control characters, as a table file has it"
+                                .formatted(each.getKey().key()));
+            }
+        }
     }
 
     static String of(InvoiceTable table, @Nullable Path passwordFile) {
         StringBuilder text = new StringBuilder();
         values(table, passwordFile)
-                .forEach(
-                        (key, value) ->
-                                text.append(key.key()).append(" = ").append(value).append('\n'));
+                .forEach((key, value) -> text.append(key.key() + " = " + value + '\n'));
         return text.toString();
     }
 

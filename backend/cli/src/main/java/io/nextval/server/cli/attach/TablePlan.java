@@ -1,10 +1,10 @@
 package io.nextval.server.cli.attach;
 
-import io.nextval.sql.model.Numbering;
 import io.nextval.numbering.sql.SqlTable;
 import io.nextval.numbering.sql.catalog.Guard;
 import io.nextval.numbering.sql.catalog.TakeoverRecord;
 import io.nextval.server.cli.tables.InvoiceTable;
+import io.nextval.sql.model.Numbering;
 
 import org.jspecify.annotations.Nullable;
 
@@ -385,9 +385,8 @@ final class TablePlan {
         }
         if (subject.columns().key() == null && files.tableFile() == null) {
             findings.notes.add(
-                    "add key-column = "
-                            + subject.keySql()
-                            + " to the table file, or pass --write-table-file");
+                    "add key-column = %s to the table file, or pass --write-table-file"
+                            .formatted(subject.keySql()));
         }
         if (beginsSwitch) {
             report.section(

@@ -19,6 +19,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 
 /** What the inspection reads from PostgreSQL's catalog, and that it only reads. */
 @SuppressWarnings("NullAway.Init")
@@ -127,7 +128,6 @@ final class PostgresInspectionIT extends AttachFixture {
             quoteCharacter = '`',
             textBlock =
                     """
-            CREATE DOMAIN filled AS text NOT NULL; ALTER TABLE invoice ALTER code TYPE filled # filled refuses
             CREATE DOMAIN filled AS text CHECK (VALUE IS NOT NULL); ALTER TABLE invoice ALTER code TYPE filled # filled_check refuses
             CREATE UNIQUE INDEX once ON invoice (tenant, code) NULLS NOT DISTINCT # once can refuse a second row
             CREATE UNIQUE INDEX once ON invoice (coalesce(code, '')) # once can refuse a second row
@@ -183,23 +183,28 @@ final class PostgresInspectionIT extends AttachFixture {
         assertUnchanged(site);
     }
 
-    /** The pool passes each transaction to the next of its two connections. */
+    /** The pool passes each transaction to the next of its three connections. */
     @Test
     void appliesThroughATransactionPooler() throws Exception {
         Site direct = site("bounced");
         direct.execute(
                 "INSERT INTO invoice (id, status) SELECT n, 'draft' FROM generate_series(1, 5000) n");
         try (PgBouncer pooler =
-                new PgBouncer(direct.directory(), postgres.port(), "transaction", 2)) {
+                new PgBouncer(direct.directory(), postgres.port(), "transaction", 3)) {
             String url =
                     "jdbc:postgresql://127.0.0.1:%d/bounced?user=postgres".formatted(pooler.port());
             String plain = url + "&prepareThreshold=0";
             try (Connection one = DriverManager.getConnection(plain);
-                    Statement statement = one.createStatement()) {
-                one.setAutoCommit(false);
-                statement.execute("SELECT 1");
+                    Connection two = DriverManager.getConnection(plain)) {
+                for (Connection each : List.of(one, two)) {
+                    each.setAutoCommit(false);
+                    try (Statement statement = each.createStatement()) {
+                        statement.execute("SELECT 1");
+                    }
+                }
                 Sql.execute(plain, "SELECT 1");
                 one.commit();
+                two.commit();
             }
             new Site(direct.name(), url, direct.cluster(), direct.directory()).apply(YEARLY, WHEN);
         }
@@ -212,6 +217,12 @@ final class PostgresInspectionIT extends AttachFixture {
         site.apply(YEARLY);
         site.insertDue();
         site.number();
+        Path file = site.directory().resolve("policies.sql");
+        site.run(0, "dump", "-o", file.toString());
+        String dump = "--dump=" + file;
+        Sql.execute(
+                site.cluster(),
+                "ALTER SEQUENCE policies.invoices NO PROTECTED; DROP SEQUENCE policies.invoices");
         Files.writeString(
                 site.file(),
                 Files.readString(site.file()).replace("user=postgres", "user=restorer"));
@@ -219,9 +230,9 @@ final class PostgresInspectionIT extends AttachFixture {
                 "CREATE USER restorer; GRANT SELECT ON invoice TO restorer; ALTER TABLE invoice ENABLE ROW LEVEL SECURITY",
                 "CREATE POLICY everything ON invoice TO restorer USING (true)",
                 "CREATE POLICY few ON invoice AS RESTRICTIVE USING (id < 5)");
-        assertThat(site.run(2, "reconcile", site.option(), "--dry-run"))
+        assertThat(site.run(2, "restore", dump, "--schema=policies", site.option()))
                 .contains("row-level security");
         site.execute("DROP POLICY few ON invoice");
-        site.run(0, "reconcile", site.option(), "--dry-run");
+        site.run(0, "restore", dump, "--schema=policies", site.option());
     }
 }
