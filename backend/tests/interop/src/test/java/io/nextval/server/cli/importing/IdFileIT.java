@@ -135,7 +135,7 @@ final class IdFileIT {
                     sequence = other_seq | 4 | this sequence has no columns
                     sequence = a b/columns = orders.id | 4 | bad value for sequence
                     sequence = order_seq/columns = orders.id | 4 | the cluster has no sequence public.order_seq
-                    sequence = "public.orders_seq"/columns = orders.id | 4 | so remove the quotes
+                    sequence = "billing.orders_seq"/columns = orders.id | 4 | so remove the quotes
                     password = x | 4 | must not contain a password
                     database-user = a/database-user = b | 5 | given twice for one database
                     database = shop | 4 | write the JDBC URL of the application's database
