@@ -8,44 +8,74 @@ END $step$;
 -- The guard fills the key of a new row, and protects the key, number, series and date.
 DO $step$BEGIN
 SET LOCAL lock_timeout = '2s';
-CREATE FUNCTION "public"."nextval_invoices_invoice_guard_c49ccf"() RETURNS trigger LANGUAGE plpgsql AS $nextval$
+CREATE FUNCTION "public"."nextval_invoices_invoice_guard_601585"() RETURNS trigger LANGUAGE plpgsql AS $nextval$
 #variable_conflict use_column
 DECLARE
-  nextval_mark CONSTANT text := 'nextval guard: sequence public.invoices, key nextval_key, number number, version c49ccf';
+  nextval_mark CONSTANT text :=
+    'nextval guard: sequence public.invoices, key nextval_key, number number, version 601585';
 BEGIN
   IF TG_OP = 'INSERT' THEN
-    IF coalesce(lower(translate(CAST(NEW.nextval_key AS text), '- ', '')), '') IN ('', '00000000000000000000000000000000') THEN
+    IF (NEW.nextval_key IS NULL OR NEW.nextval_key = '00000000-0000-0000-0000-000000000000')
+        AND ((NEW.number IS NULL OR NEW.number IN (''))
+          OR current_setting('nextval.correction', true) IS DISTINCT FROM 'on') THEN
       NEW.nextval_key := gen_random_uuid();
     END IF;
   ELSIF current_setting('nextval.correction', true) IS DISTINCT FROM 'on' THEN
-    IF coalesce(lower(translate(CAST(NEW.nextval_key AS text), '- ', '')), '') IN ('', '00000000000000000000000000000000') AND OLD.nextval_key IS NOT NULL AND NEW.nextval_key IS DISTINCT FROM OLD.nextval_key THEN
-      NEW.nextval_key := OLD.nextval_key;
-    END IF;
-    IF (NEW.number IS NULL OR NEW.number IN ('')) AND NOT (OLD.number IS NULL OR OLD.number IN ('')) THEN
-      NEW.number := OLD.number;
-    END IF;
-    IF NEW.finalized_at IS NULL AND OLD.finalized_at IS NOT NULL AND (NOT (OLD.number IS NULL OR OLD.number IN ('')) OR (SELECT CASE WHEN (finalized_at IS NOT NULL) THEN 1 ELSE 0 END FROM (SELECT OLD."finalized_at" AS "finalized_at") AS "invoices_invoice") = 1) THEN
-      NEW.finalized_at := OLD.finalized_at;
-    END IF;
-    IF NOT (coalesce(lower(translate(CAST(OLD.nextval_key AS text), '- ', '')), '') IN ('', '00000000000000000000000000000000')) AND NOT (coalesce(lower(translate(CAST(NEW.nextval_key AS text), '- ', '')), '') IN ('', '00000000000000000000000000000000')) AND lower(translate(CAST(OLD.nextval_key AS text), '- ', '')) <> lower(translate(CAST(NEW.nextval_key AS text), '- ', '')) THEN
-      RAISE EXCEPTION USING ERRCODE = '23000', MESSAGE = 'Nextval guard: a row keeps its key. For a deliberate correction, first run SET LOCAL nextval.correction = ''on''';
-    END IF;
-    IF NOT (NEW.number IS NULL OR NEW.number IN ('')) AND CAST(NEW.number AS text) COLLATE "C" IS DISTINCT FROM CAST(OLD.number AS text) AND NOT (OLD.number IS NULL OR OLD.number IN ('')) THEN
-      RAISE EXCEPTION USING ERRCODE = '23000', MESSAGE = 'Nextval guard: a numbered row keeps its number. For a deliberate correction, first run SET LOCAL nextval.correction = ''on''';
-    END IF;
-    IF (NEW.finalized_at >= OLD.finalized_at + interval '1 second' OR NEW.finalized_at <= OLD.finalized_at - interval '1 second') AND NEW.finalized_at <> OLD.finalized_at AND NOT (OLD.number IS NULL OR OLD.number IN ('')) THEN
-      RAISE EXCEPTION USING ERRCODE = '23000', MESSAGE = 'Nextval guard: a numbered row keeps its date. For a deliberate correction, first run SET LOCAL nextval.correction = ''on''';
-    END IF;
-    IF coalesce(lower(translate(CAST(NEW.nextval_key AS text), '- ', '')), '') IN ('', '00000000000000000000000000000000') OR NOT (coalesce(lower(translate(CAST(OLD.nextval_key AS text), '- ', '')), '') IN ('', '00000000000000000000000000000000')) THEN
-      NEW.nextval_key := OLD.nextval_key;
-    END IF;
-    IF NEW.finalized_at <> OLD.finalized_at AND NOT (OLD.number IS NULL OR OLD.number IN ('')) THEN
-      NEW.finalized_at := OLD.finalized_at;
-    END IF;
+    DECLARE
+      old_has_key boolean :=
+        OLD.nextval_key IS NOT NULL
+          AND OLD.nextval_key <> '00000000-0000-0000-0000-000000000000';
+      new_has_key boolean :=
+        NEW.nextval_key IS NOT NULL
+          AND NEW.nextval_key <> '00000000-0000-0000-0000-000000000000';
+      old_is_numbered boolean :=
+        OLD.number IS NOT NULL AND OLD.number NOT IN ('');
+      new_has_number boolean :=
+        NEW.number IS NOT NULL AND NEW.number NOT IN ('');
+    BEGIN
+      IF old_is_numbered AND NOT new_has_number THEN
+        NEW.number := OLD.number;
+      END IF;
+      IF NEW.finalized_at IS NULL AND OLD.finalized_at IS NOT NULL
+          AND (old_is_numbered
+            OR (SELECT CASE WHEN (finalized_at IS NOT NULL) THEN 1 ELSE 0 END
+              FROM (SELECT OLD."finalized_at" AS "finalized_at") AS "invoices_invoice") = 1) THEN
+        NEW.finalized_at := OLD.finalized_at;
+      END IF;
+      IF old_has_key AND new_has_key AND NEW.nextval_key <> OLD.nextval_key THEN
+        RAISE EXCEPTION USING ERRCODE = '23000', MESSAGE =
+          'Nextval guard: a row keeps its key. '
+          'For a deliberate correction, first run SET LOCAL nextval.correction = ''on''';
+      END IF;
+      IF old_is_numbered
+          AND new_has_number
+          AND CAST(NEW.number AS text) COLLATE "C"
+            IS DISTINCT FROM CAST(OLD.number AS text) THEN
+        RAISE EXCEPTION USING ERRCODE = '23000', MESSAGE =
+          'Nextval guard: a numbered row keeps its number. '
+          'For a deliberate correction, first run SET LOCAL nextval.correction = ''on''';
+      END IF;
+      IF old_is_numbered
+          AND NEW.finalized_at <> OLD.finalized_at
+          AND (NEW.finalized_at >= OLD.finalized_at + interval '1 second'
+            OR NEW.finalized_at <= OLD.finalized_at - interval '1 second') THEN
+        RAISE EXCEPTION USING ERRCODE = '23000', MESSAGE =
+          'Nextval guard: a numbered row keeps its date. '
+          'For a deliberate correction, first run SET LOCAL nextval.correction = ''on''';
+      END IF;
+      IF old_has_key OR NOT new_has_key THEN
+        NEW.nextval_key := OLD.nextval_key;
+      END IF;
+      IF old_is_numbered AND NEW.finalized_at <> OLD.finalized_at THEN
+        NEW.finalized_at := OLD.finalized_at;
+      END IF;
+    END;
   END IF;
   RETURN NEW;
 END $nextval$;
-CREATE TRIGGER "nextval_invoices_invoice_guard_c49ccf" BEFORE INSERT OR UPDATE ON invoices_invoice FOR EACH ROW EXECUTE FUNCTION "public"."nextval_invoices_invoice_guard_c49ccf"();
+CREATE TRIGGER "nextval_invoices_invoice_guard_601585" BEFORE INSERT OR UPDATE ON invoices_invoice FOR EACH ROW
+  WHEN (NEW.nextval_key IS NULL OR NEW.nextval_key IS NOT NULL)
+  EXECUTE FUNCTION "public"."nextval_invoices_invoice_guard_601585"();
 END $step$;
 
 -- Every new row gets a key.
@@ -57,7 +87,7 @@ END $step$;
 -- Only the rows without a number get keys. With --apply, the command updates them in small batches.
 DO $step$BEGIN
 SET LOCAL lock_timeout = '2s';
-UPDATE invoices_invoice SET nextval_key = gen_random_uuid() WHERE (number IS NULL OR number = '') AND coalesce(lower(translate(CAST(nextval_key AS text), '- ', '')), '') IN ('', '00000000000000000000000000000000');
+UPDATE invoices_invoice SET nextval_key = gen_random_uuid() WHERE (number IS NULL OR number = '') AND (nextval_key IS NULL OR nextval_key = '00000000-0000-0000-0000-000000000000');
 END $step$;
 
 -- Two rows cannot have the same key.
