@@ -180,7 +180,8 @@ final class SqliteDialect implements Dialect {
                             + where(row, lacksKey(subject.key(), key), rules.entersScope())
                             + ';';
         }
-        fill += where(row, rules.needsKey(IS_GUARDED)) + ';';
+        // NEW does not show a key that the guard of another sequence has just filled.
+        fill += where(row, lacksKey(subject.key(), key), rules.needsKey(IS_GUARDED)) + ';';
         return new Creation(
                 List.of(
                         CREATE_CORRECTIONS,
