@@ -25,7 +25,8 @@ final class SqliteDialect implements Dialect {
 
     private static final String CREATE_CORRECTIONS =
             "CREATE TABLE IF NOT EXISTS nextval_correction (began text NOT NULL DEFAULT CURRENT_TIMESTAMP)";
-    private static final String RESTORE = "%1$s = CASE WHEN %2$s\n    THEN OLD.%1$s ELSE %1$s END";
+    private static final String RESTORE =
+            "%1$s =\n    CASE WHEN %2$s\n    THEN OLD.%1$s ELSE %1$s END";
     private static final String DROP = "DROP TRIGGER IF EXISTS ";
     private static final String BEFORE_ON = "(?is)(?:(?!\\bON\\b).)*?\\b";
     private static final Pattern ON_UPDATE = Pattern.compile(BEFORE_ON + "UPDATE\\b");
@@ -88,7 +89,7 @@ final class SqliteDialect implements Dialect {
 
     @Override
     public String differInTime(Field date, String one, String other) {
-        return "%1$s <> %2$s AND coalesce(abs(julianday(%1$s) - julianday(%2$s)) * 86400, 1) > 0.9995"
+        return "%1$s <> %2$s\n    AND coalesce(abs(julianday(%1$s) - julianday(%2$s)) * 86400, 1) > 0.9995"
                 .formatted(one, other);
     }
 
