@@ -3,6 +3,7 @@ package io.nextval.server.cli.attach;
 import io.nextval.numbering.RowKey;
 import io.nextval.numbering.SequenceName;
 import io.nextval.numbering.sql.SqlTable;
+import io.nextval.numbering.sql.catalog.Triggers;
 import io.nextval.server.auditreport.Periods;
 import io.nextval.server.cli.attach.Counters.Advance;
 import io.nextval.server.cli.attach.Counters.Position;
@@ -132,7 +133,10 @@ public final class CounterComparison implements AutoCloseable {
                 try (Session session = new Session(table.database().connect())) {
                     SqlTable rows = Subject.rows(session, table);
                     comparison.numbers.read(rows, new RowCounts(" of " + table));
-                    comparison.numbers.readOutside(rows);
+                    // Only guards show whether the other rows belong to another sequence.
+                    if (new Triggers(rows.database(), rows.description()).read().guard() != null) {
+                        comparison.numbers.readOutside(rows);
+                    }
                 }
             }
             comparison.compare(List.of(), true);
