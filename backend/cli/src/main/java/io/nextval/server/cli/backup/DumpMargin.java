@@ -42,7 +42,9 @@ public record DumpMargin(long values, Kind kind) {
         } else if (line.contains(Kind.DEFAULT.words) || values > MarginRule.VALUES_MIN) {
             return new DumpMargin(values, Kind.DEFAULT);
         }
-        return values < MarginRule.VALUES_MIN ? chosen(values) : new DumpMargin(values, Kind.INCOMPLETE);
+        return values < MarginRule.VALUES_MIN
+                ? chosen(values)
+                : new DumpMargin(values, Kind.INCOMPLETE);
     }
 
     public boolean isChosen() {

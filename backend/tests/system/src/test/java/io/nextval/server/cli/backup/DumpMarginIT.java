@@ -142,7 +142,8 @@ final class DumpMarginIT {
     /** It may be a scheduled backup with NEXTVAL_BACKUP_MARGIN. */
     @ParameterizedTest
     @CsvSource({"sql, 5042", "import, 10000042", "restore, 10000042"})
-    void theGreaterMarginOfAnEarlierDumpIsExactOnlyInAScript(String way, long next) throws Exception {
+    void theGreaterMarginOfAnEarlierDumpIsExactOnlyInAScript(String way, long next)
+            throws Exception {
         load(way, asOfAnEarlierRelease(dump("--margin=5000")));
 
         assertThat(Sql.next(fresh, "orders")).isEqualTo(next);
