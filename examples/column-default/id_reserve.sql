@@ -1,0 +1,598 @@
+-- Global ids for a column default, from a reserve inside the database. For PostgreSQL 13 or later.
+-- docs/develop/column-default.md has the steps.
+--
+-- Run this file in each database, as a superuser, with these psql variables. Run it again to
+-- change them.
+--   hosts, ports     of all Nextval nodes, separated by commas; one port applies to every host
+--   user, password   of a Nextval user who has USAGE on the sequences
+--   sslrootcert      optional: the cluster's CA certificate, as a file on the database's machine
+--
+-- How it works. For each sequence of the cluster, a local sequence counts tickets. A refill draws a
+-- block of ids from the cluster, and stores it with a range of tickets. An INSERT takes the next
+-- ticket and reads its id. It writes to no table, so inserts never wait for each other.
+--
+-- Why no id is used twice:
+-- 1. The cluster issues an id once. A direct draw returns it once. A refill stores it in one row,
+--    for one ticket, and no row is ever updated. An interrupted refill only loses its ids.
+-- 2. So an id can repeat only if its ticket repeats while its block is usable. No rollback returns
+--    a ticket. An old snapshot may see other blocks, but those obey the first point too.
+-- 3. A ticket repeats in a copy, or if its sequence moves back. Each cause disables the blocks:
+--    - A crash can lose the sequence's last changes. Recovery empties the unlogged table of blocks.
+--    - A standby, a base backup and a copy of the files run in another server process, and a block
+--      records the start time of its own.
+--    - A TEMPLATE copy, a restored dump and ALTER SEQUENCE … RESTART give the tickets another file,
+--      and a block records the path of its own.
+--    - A data-only restore into the same database calls setval on every sequence, and so on
+--      id_reserve.generation. A block records its generation.
+--
+-- What breaks the argument: a copy of the server's memory, as in a snapshot of a running virtual
+-- machine; a setval that moves only the tickets back; and inserts during a data-only restore.
+
+\set ON_ERROR_STOP on
+\if :{?sslrootcert}
+\else
+  \set sslrootcert ''
+\endif
+
+BEGIN;
+SET LOCAL client_min_messages = warning;
+SET LOCAL lock_timeout = '1s';
+
+CREATE EXTENSION IF NOT EXISTS dblink;
+-- Some ORMs take a default whose text contains "nextval" for that of a serial column.
+CREATE SCHEMA IF NOT EXISTS id_reserve;
+SET LOCAL search_path = pg_catalog, pg_temp;
+
+
+-- The connections ---------------------------------------------------------------------------------
+
+-- Each node is a foreign server of its own, because libpq would keep choosing a first host that
+-- accepts the login and then does not answer.
+CREATE OR REPLACE VIEW id_reserve.nodes AS
+SELECT srvname::text AS server FROM pg_foreign_server WHERE srvname ~ '^id_reserve_[0-9]+$';
+
+SELECT format('DROP SERVER %I CASCADE', server) FROM id_reserve.nodes \gexec
+
+SELECT format('CREATE SERVER %I FOREIGN DATA WRAPPER dblink_fdw OPTIONS'
+              ' (host %L, port %L, dbname ''nextval'', connect_timeout ''2''%s)',
+              'id_reserve_' || number, btrim(host), btrim(coalesce(port, :'ports'))::integer,
+              CASE WHEN :'sslrootcert' <> ''
+                   THEN format(', sslmode ''verify-full'', sslrootcert %L', :'sslrootcert') END)
+FROM unnest(string_to_array(:'hosts', ','), string_to_array(:'ports', ','))
+     WITH ORDINALITY AS node (host, port, number) \gexec
+
+SELECT format('CREATE USER MAPPING FOR CURRENT_USER SERVER %I OPTIONS (user %L, password %L)',
+              server, :'user', :'password')
+FROM id_reserve.nodes \gexec
+
+-- All sessions share these two variables. They are sequences, so that they outlast a rollback.
+CREATE SEQUENCE IF NOT EXISTS id_reserve.preferred_node;
+CREATE SEQUENCE IF NOT EXISTS id_reserve.outage MINVALUE 0 MAXVALUE 1;
+
+-- The schema of dblink is on no search path here, because other roles may create functions in it.
+CREATE OR REPLACE FUNCTION id_reserve.dblink_schema() RETURNS regnamespace
+LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
+  SELECT extnamespace::regnamespace FROM pg_extension WHERE extname = 'dblink'
+$$;
+
+-- Runs a statement on one node, and returns its row, or NULL if it has none. The session keeps the
+-- connection, unless an answer may still arrive on it.
+CREATE OR REPLACE FUNCTION id_reserve.ask_node(
+  server text, statement text, columns text, timeout interval) RETURNS jsonb
+LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
+DECLARE
+  dblink regnamespace := id_reserve.dblink_schema();
+  is_connected text := format('SELECT $1 = ANY (%s.dblink_get_connections())', dblink);
+  next_result text :=
+    format('SELECT to_jsonb(r) FROM %s.dblink_get_result($1) AS r (%s)', dblink, columns);
+  deadline timestamptz;
+  yes boolean;
+  answer jsonb;
+BEGIN
+  EXECUTE is_connected INTO yes USING server;
+  IF yes IS NOT TRUE THEN
+    EXECUTE format('SELECT %s.dblink_connect($1, $1)', dblink) USING server;
+  END IF;
+  -- dblink() would wait for a frozen node for ever.
+  EXECUTE format('SELECT %s.dblink_send_query($1, $2) = 1', dblink) INTO yes USING server, statement;
+  IF NOT yes THEN
+    RAISE connection_failure USING MESSAGE = 'the connection is lost';
+  END IF;
+  deadline := clock_timestamp() + timeout;
+  LOOP
+    EXECUTE format('SELECT %s.dblink_is_busy($1) = 1', dblink) INTO yes USING server;
+    EXIT WHEN NOT yes;
+    IF clock_timestamp() > deadline THEN
+      RAISE connection_failure USING MESSAGE = 'the node has not answered in time';
+    END IF;
+    PERFORM pg_sleep(0.001);
+  END LOOP;
+  EXECUTE next_result INTO answer USING server;
+  EXECUTE next_result USING server; -- the end of the results
+  RETURN answer;
+EXCEPTION WHEN OTHERS OR query_canceled THEN
+  EXECUTE is_connected INTO yes USING server;
+  IF yes THEN
+    EXECUTE format('SELECT %s.dblink_disconnect($1)', dblink) USING server;
+  END IF;
+  RAISE;
+END $$;
+
+-- Runs a statement on the first node that answers, and records whether there is an outage. The
+-- error is NV001, because a connection pool would take class 08 for a failure of this database.
+CREATE OR REPLACE FUNCTION id_reserve.ask(
+  statement text, columns text, timeout interval DEFAULT '15 seconds') RETURNS jsonb
+LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
+DECLARE
+  began timestamptz := clock_timestamp();
+  nodes integer := (SELECT count(*) FROM id_reserve.nodes);
+  preferred bigint := (SELECT last_value FROM id_reserve.preferred_node);
+  node bigint := least(preferred, nodes);
+  answer jsonb;
+  failure text;
+  detail text;
+BEGIN
+  LOOP
+    BEGIN
+      answer := id_reserve.ask_node('id_reserve_' || node, statement, columns,
+                                    least(timeout * 0.4, began + timeout - clock_timestamp()));
+      PERFORM setval('id_reserve.outage', 0) FROM id_reserve.outage WHERE last_value = 1;
+      PERFORM setval('id_reserve.preferred_node', node) WHERE node <> preferred;
+      RETURN answer;
+    EXCEPTION
+      -- dblink reports some lost connections as internal errors.
+      WHEN connection_exception OR admin_shutdown OR internal_error OR SQLSTATE 'NV001' THEN
+        GET STACKED DIAGNOSTICS failure = MESSAGE_TEXT, detail = PG_EXCEPTION_DETAIL;
+    END;
+    EXIT WHEN clock_timestamp() + interval '0.1 seconds' > began + timeout;
+    PERFORM pg_sleep(0.1);
+    node := node % nodes + 1;
+  END LOOP;
+  -- The next call starts with the next node, so that each gets its turn in a large cluster.
+  PERFORM setval('id_reserve.preferred_node', node % nodes + 1), setval('id_reserve.outage', 1);
+  RAISE SQLSTATE 'NV001' USING
+    MESSAGE = format('no Nextval node has answered in %s seconds',
+                     extract(epoch FROM timeout)::integer),
+    DETAIL = format('The last attempt was on server id_reserve_%s: %s. %s', node, failure, detail);
+EXCEPTION WHEN query_canceled THEN
+  -- Otherwise a short statement_timeout would hide an outage, or keep every call on a frozen node.
+  IF clock_timestamp() > began + interval '0.5 seconds' THEN
+    PERFORM setval('id_reserve.preferred_node', node % nodes + 1), setval('id_reserve.outage', 1);
+  END IF;
+  RAISE;
+END $$;
+
+
+-- The reserve -------------------------------------------------------------------------------------
+
+-- Each sequence of the cluster that a column here has used. Its name is the comment of its tickets,
+-- so that a dump of the schema has it, and logical replication has no table to publish.
+CREATE OR REPLACE VIEW id_reserve.sequences AS
+SELECT c.oid::regclass AS tickets,
+       obj_description(c.oid, 'pg_class')::jsonb ->> 'schema' AS schema_name,
+       obj_description(c.oid, 'pg_class')::jsonb ->> 'name' AS sequence_name,
+       ARRAY(SELECT format('%s.%I', a.attrelid::regclass, a.attname)
+             FROM pg_depend d
+             JOIN pg_attrdef f ON d.classid = 'pg_attrdef'::regclass AND d.objid = f.oid
+             JOIN pg_attribute a ON a.attrelid = f.adrelid AND a.attnum = f.adnum
+             WHERE d.refclassid = 'pg_class'::regclass AND d.refobjid = c.oid
+             ORDER BY 1) AS columns
+FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace
+WHERE n.nspname = 'id_reserve' AND c.relkind = 'S' AND starts_with(c.relname, 'tickets_');
+
+CREATE UNLOGGED TABLE IF NOT EXISTS id_reserve.blocks (
+  tickets regclass NOT NULL,
+  first_ticket bigint NOT NULL,
+  last_ticket bigint NOT NULL,
+  first_id bigint NOT NULL,
+  increment bigint NOT NULL,
+  epoch bigint NOT NULL, -- changes on the cluster when the sequence is altered or moved
+  generation bigint NOT NULL,
+  server_start timestamptz NOT NULL,
+  tickets_file text NOT NULL
+);
+CREATE INDEX IF NOT EXISTS blocks_by_ticket ON id_reserve.blocks (tickets, last_ticket);
+
+-- Its log_cnt is positive after a refill's nextval, and 0 after any setval.
+CREATE SEQUENCE IF NOT EXISTS id_reserve.generation;
+
+CREATE OR REPLACE VIEW id_reserve.usable_blocks AS
+SELECT b.*
+FROM id_reserve.blocks b
+WHERE b.server_start = pg_postmaster_start_time()
+  AND b.tickets_file = pg_relation_filepath(b.tickets)
+  AND b.generation = (SELECT last_value FROM id_reserve.generation WHERE log_cnt > 0);
+
+-- The recent successful refills, from which the rate of use follows.
+CREATE UNLOGGED TABLE IF NOT EXISTS id_reserve.refills (
+  tickets regclass NOT NULL,
+  refilled_at timestamptz NOT NULL,
+  next_ticket bigint NOT NULL
+);
+
+CREATE OR REPLACE FUNCTION id_reserve.next_ticket(tickets regclass) RETURNS bigint
+LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
+DECLARE
+  ticket bigint;
+BEGIN
+  EXECUTE format('SELECT last_value + is_called::integer FROM %s', tickets) INTO ticket;
+  RETURN ticket;
+END $$;
+
+-- The rate counts a minute at least, so that a few early inserts do not pass for a high rate.
+CREATE OR REPLACE VIEW id_reserve.status AS
+SELECT s.schema_name, s.sequence_name, s.columns, held.ids_left,
+       round(used.rate, 2) AS ids_per_second,
+       justify_hours(round(held.ids_left / nullif(used.rate, 0)) * interval '1 second') AS lasts,
+       used.refilled_at
+FROM id_reserve.sequences s,
+     id_reserve.next_ticket(s.tickets) AS ticket,
+     LATERAL (SELECT coalesce(sum(last_ticket - greatest(first_ticket, ticket) + 1), 0)::bigint
+              FROM id_reserve.usable_blocks b
+              WHERE b.tickets = s.tickets AND last_ticket >= ticket) AS held (ids_left),
+     LATERAL (SELECT greatest(ticket - min(r.next_ticket), 0) / greatest(
+                       extract(epoch FROM clock_timestamp() - min(r.refilled_at)), 60)::numeric,
+                     max(r.refilled_at)
+              FROM id_reserve.refills r
+              WHERE r.tickets = s.tickets) AS used (rate, refilled_at)
+WHERE s.columns <> '{}';
+
+
+-- The column default ------------------------------------------------------------------------------
+
+-- Only its value in the session matters, which lastval() returns.
+SELECT format('CREATE %s SEQUENCE IF NOT EXISTS id_reserve.last_id MINVALUE %s CYCLE',
+              CASE WHEN current_setting('server_version_num')::integer >= 150000 THEN 'UNLOGGED' END,
+              -9223372036854775808) \gexec
+
+CREATE OR REPLACE FUNCTION id_reserve.draw_directly(tickets regclass) RETURNS bigint
+LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, pg_temp AS $$
+DECLARE
+  sequence text := (SELECT format('%I.%I', schema_name, sequence_name) FROM id_reserve.sequences s
+                    WHERE s.tickets = draw_directly.tickets);
+BEGIN
+  IF sequence IS NULL THEN
+    RAISE undefined_object USING MESSAGE = format('%s does not count tickets for Nextval', tickets);
+  END IF;
+  -- During an outage, one session waits for the cluster. The others return to the application's
+  -- pool at once.
+  IF (SELECT last_value = 1 FROM id_reserve.outage) THEN
+    IF NOT pg_try_advisory_xact_lock('pg_class'::regclass::integer,
+                                     'id_reserve.outage'::regclass::integer) THEN
+      RAISE SQLSTATE 'NV001' USING MESSAGE = format(
+        'the reserve of sequence %s is empty, and the Nextval cluster does not answer', sequence);
+    END IF;
+  END IF;
+  RETURN id_reserve.ask(format('SELECT nextval(%L)', sequence), 'id bigint', '5 seconds') ->> 'id';
+END $$;
+
+-- Runs for every row. It has the caller's privileges, which spares it the cost of a search path.
+-- A setting keeps the rest of the block until the transaction ends, which halves the time of a bulk
+-- load. It maps tickets as the table does, so a rollback to an earlier value is harmless.
+CREATE OR REPLACE FUNCTION id_reserve.next_id(tickets regclass) RETURNS bigint
+LANGUAGE plpgsql AS $$
+DECLARE
+  ticket bigint := pg_catalog.nextval(tickets);
+  -- {tickets, first ticket, last ticket, first id, increment}
+  block bigint[] := nullif(pg_catalog.current_setting('id_reserve.block', true), '');
+  id bigint;
+  unused bigint;
+BEGIN
+  IF block[1] = tickets::bigint AND ticket BETWEEN block[2] AND block[3] THEN
+    id := block[4] + (ticket - block[2]) * block[5];
+  ELSE
+    SELECT ARRAY[b.tickets::bigint, ticket, b.last_ticket,
+                 b.first_id + (ticket - b.first_ticket) * b.increment, b.increment] INTO block
+    FROM id_reserve.usable_blocks b
+    WHERE b.tickets = next_id.tickets AND b.last_ticket >= ticket AND b.first_ticket <= ticket;
+    IF FOUND THEN
+      id := block[4];
+      block := pg_catalog.set_config('id_reserve.block', block::text, true);
+    ELSE
+      id := id_reserve.draw_directly(tickets);
+    END IF;
+  END IF;
+  -- nextval points lastval() at this sequence, and setval then gives it the id.
+  unused := pg_catalog.nextval('id_reserve.last_id');
+  RETURN pg_catalog.setval('id_reserve.last_id', id);
+END $$;
+
+
+-- The refill --------------------------------------------------------------------------------------
+
+-- Returns the cluster's row about a sequence, and refuses one that a reserve cannot serve.
+CREATE OR REPLACE FUNCTION id_reserve.check_sequence(schema_name text, sequence_name text)
+RETURNS jsonb LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
+DECLARE
+  sequence text := format('%I.%I', schema_name, sequence_name);
+  condition text := format(' WHERE "schema" = %L AND name = %L', schema_name, sequence_name);
+  facts jsonb;
+  problem text;
+BEGIN
+  facts := id_reserve.ask(
+    'SELECT epoch, increment, coalesce(last_value, start_value), max_value, cache, cycle,'
+    ' with_series, per, format FROM nextval.sequences' || condition,
+    'epoch bigint, increment bigint, position bigint, max_value bigint, cache bigint,'
+    ' cycle boolean, with_series boolean, per text, format text');
+  facts := facts || id_reserve.ask(
+    'SELECT keys, accounts FROM nextval.sequence_usage' || condition, 'keys bigint, accounts bigint');
+  IF facts IS NULL THEN
+    RAISE undefined_table USING
+      MESSAGE = format('the Nextval user finds no sequence %s on the cluster', sequence),
+      HINT = 'Import or create the sequence, and grant USAGE on it.';
+  END IF;
+  problem := CASE
+    WHEN (facts -> 'cycle')::boolean THEN 'it has CYCLE, so it repeats its values'
+    WHEN (facts -> 'increment')::bigint < 0 THEN 'it descends, and the blocks of a reserve ascend'
+    WHEN (facts -> 'cache')::bigint > 1 THEN 'it has CACHE, so its values are not consecutive'
+    WHEN (facts -> 'with_series')::boolean OR facts ->> 'per' IS NOT NULL
+      THEN 'it counts separately for each series or period'
+    WHEN facts ->> 'format' IS NOT NULL THEN 'it has a FORMAT, and a reserve holds plain numbers'
+    WHEN facts ->> 'accounts' IS NOT NULL THEN 'it keeps accounts, and a reserve leaves gaps'
+    WHEN (facts ->> 'keys')::bigint > 0 THEN 'it has idempotency keys, and a reserve leaves gaps'
+  END;
+  IF problem IS NOT NULL THEN
+    RAISE feature_not_supported USING
+      MESSAGE = format('sequence %s cannot have a reserve: %s', sequence, problem),
+      HINT = 'Alter the sequence on the cluster, or use another one.';
+  END IF;
+  -- Each value is one id. The cluster refuses that if a Hibernate application could repeat the ids,
+  -- and later refuses such an application. The claim is repeated, because a COMMENT erases it.
+  PERFORM id_reserve.ask(format('ALTER SEQUENCE %s ADD OPTIMIZER ''none''', sequence), 'tag text');
+  RETURN facts;
+END $$;
+
+-- Removes the blocks that are unusable, outdated or used up.
+CREATE OR REPLACE PROCEDURE id_reserve.remove_old_blocks(tickets regclass, facts jsonb)
+LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
+BEGIN
+  IF (SELECT log_cnt = 0 FROM id_reserve.generation) THEN
+    -- No block of this server has the new generation, not even one that an old snapshot sees.
+    PERFORM setval('id_reserve.generation',
+                   greatest(max(generation), pg_current_xact_id()::text::bigint))
+    FROM id_reserve.blocks;
+    PERFORM nextval('id_reserve.generation');
+  END IF;
+  DELETE FROM id_reserve.blocks b
+  WHERE b.tickets = remove_old_blocks.tickets
+    AND (NOT EXISTS (SELECT FROM id_reserve.usable_blocks u
+                     WHERE (u.tickets, u.last_ticket, u.generation, u.server_start, u.tickets_file)
+                         = (b.tickets, b.last_ticket, b.generation, b.server_start, b.tickets_file))
+         OR b.epoch <> (facts -> 'epoch')::bigint
+         -- The sequence was replaced, and will issue these ids again.
+         OR b.first_id + (b.last_ticket - b.first_ticket) * b.increment > (facts -> 'position')::bigint
+         -- A block that ended since the last refill stays, for an INSERT that holds its ticket.
+         OR b.last_ticket < (SELECT r.next_ticket FROM id_reserve.refills r
+                             WHERE r.tickets = b.tickets ORDER BY r.refilled_at DESC LIMIT 1));
+END $$;
+
+-- Draws one block, and gives it the first tickets that are neither taken nor in another block.
+CREATE OR REPLACE PROCEDURE id_reserve.add_block(
+  source id_reserve.sequences, facts jsonb, size bigint)
+LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
+DECLARE
+  sequence text := format('%I.%I', source.schema_name, source.sequence_name);
+  increment bigint := facts -> 'increment';
+  generation bigint := (SELECT last_value FROM id_reserve.generation);
+  drawn jsonb;
+  ticket bigint;
+BEGIN
+  drawn := id_reserve.ask(
+    format('SELECT min(id), max(id) FROM (SELECT nextval(%L) AS id FROM generate_series(1, %s)) AS ids',
+           sequence, size), 'first bigint, last bigint');
+  IF (drawn -> 'last')::numeric - (drawn -> 'first')::numeric <> (size - 1) * increment THEN
+    RAISE object_not_in_prerequisite_state USING
+      MESSAGE = format('sequence %s was altered during the refill', sequence),
+      HINT = 'Repeat the refill.';
+  END IF;
+  SELECT greatest(max(last_ticket) + 1, id_reserve.next_ticket(source.tickets)) INTO ticket
+  FROM id_reserve.blocks WHERE tickets = source.tickets;
+  INSERT INTO id_reserve.blocks
+  VALUES (source.tickets, ticket, ticket + size - 1, (drawn -> 'first')::bigint, increment,
+          (facts -> 'epoch')::bigint, generation, pg_postmaster_start_time(),
+          pg_relation_filepath(source.tickets));
+END $$;
+
+-- Fills the reserve of one sequence by its rate of use, and to at least the given number of ids.
+CREATE OR REPLACE PROCEDURE id_reserve.fill(
+  source id_reserve.sequences, at_least bigint DEFAULT 0,
+  reserve_time interval DEFAULT '15 minutes', reserve_max bigint DEFAULT 100000)
+LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp SET lock_timeout = '45s' AS $$
+DECLARE
+  block_min CONSTANT bigint := 1000;
+  block_max CONSTANT bigint := 100000;
+  facts jsonb;
+  values_left numeric;
+  ids_max bigint;
+  state id_reserve.status;
+  missing bigint;
+BEGIN
+  -- Refills take turns, so that they do not both draw what is missing.
+  PERFORM pg_advisory_xact_lock('pg_class'::regclass::integer, 'id_reserve.blocks'::regclass::integer);
+  facts := id_reserve.check_sequence(source.schema_name, source.sequence_name);
+  CALL id_reserve.remove_old_blocks(source.tickets, facts);
+
+  -- The driver's limit, which the margin of a restore relies on: a distance of reserve_max, less in
+  -- proportion once under a billion of the range is left, and a hundredth of that range at most.
+  values_left := div((facts -> 'max_value')::numeric - (facts -> 'position')::numeric,
+                     (facts -> 'increment')::numeric);
+  ids_max := trunc(least(reserve_max / (facts -> 'increment')::numeric,
+                         values_left * reserve_max / 1e9, values_left / 100));
+  IF at_least > values_left / 100 THEN
+    RAISE program_limit_exceeded USING MESSAGE = format(
+      '%s ids are more than a hundredth of the %s that sequence %I.%I has left; ask for fewer',
+      at_least, values_left, source.schema_name, source.sequence_name);
+  END IF;
+
+  SELECT * INTO state FROM id_reserve.status s
+  WHERE s.schema_name = source.schema_name AND s.sequence_name = source.sequence_name;
+  missing := greatest(coalesce(state.ids_per_second * extract(epoch FROM reserve_time), 0), block_min)
+             - coalesce(state.ids_left, 0);
+  missing := greatest(
+    CASE WHEN missing > 0 THEN least(greatest(missing, block_min), ids_max - coalesce(state.ids_left, 0)) END,
+    at_least - coalesce(state.ids_left, 0));
+  WHILE missing > 0 LOOP
+    CALL id_reserve.add_block(source, facts, least(missing, block_max));
+    missing := missing - block_max;
+  END LOOP;
+
+  INSERT INTO id_reserve.refills
+  VALUES (source.tickets, clock_timestamp(), id_reserve.next_ticket(source.tickets));
+  -- One refill from before the period stays, as the start of the measurement.
+  DELETE FROM id_reserve.refills
+  WHERE tickets = source.tickets
+    AND (next_ticket > id_reserve.next_ticket(source.tickets)
+         OR refilled_at < (SELECT max(refilled_at) FROM id_reserve.refills
+                           WHERE tickets = source.tickets
+                             AND refilled_at < clock_timestamp() - reserve_time));
+END $$;
+
+-- The scheduled statement. It commits after each sequence, so call it outside a transaction block.
+CREATE OR REPLACE PROCEDURE id_reserve.refill(
+  reserve_time interval DEFAULT '15 minutes', reserve_max bigint DEFAULT 100000)
+LANGUAGE plpgsql AS $$
+DECLARE
+  source id_reserve.sequences;
+  failures text[];
+BEGIN
+  IF (reserve_time > '0' AND reserve_max > 0) IS NOT TRUE THEN
+    RAISE invalid_parameter_value USING MESSAGE = 'reserve_time and reserve_max must be positive';
+  END IF;
+  FOREACH source IN ARRAY ARRAY(SELECT s FROM id_reserve.sequences s WHERE s.columns <> '{}') LOOP
+    COMMIT;
+    -- A serializable refill could make the application's transactions fail.
+    SET TRANSACTION ISOLATION LEVEL READ COMMITTED;
+    BEGIN
+      CALL id_reserve.fill(source, 0, reserve_time, reserve_max);
+    EXCEPTION
+      WHEN SQLSTATE 'NV001' OR lock_not_available THEN RAISE;
+      WHEN OTHERS THEN failures := failures || (source.sequence_name || ': ' || SQLERRM);
+    END;
+  END LOOP;
+  COMMIT;
+  IF failures IS NOT NULL THEN
+    RAISE object_not_in_prerequisite_state USING
+      MESSAGE = 'some reserves were not refilled: ' || pg_catalog.array_to_string(failures, '; ');
+  END IF;
+END $$;
+
+-- Before a bulk load: fills the reserve of one sequence to at least this many ids.
+CREATE OR REPLACE PROCEDURE id_reserve.prefetch(
+  sequence_name text, ids bigint, schema_name text DEFAULT 'public')
+LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
+DECLARE
+  source id_reserve.sequences;
+BEGIN
+  SELECT * INTO source FROM id_reserve.sequences s
+  WHERE s.schema_name = prefetch.schema_name AND s.sequence_name = prefetch.sequence_name
+    AND s.columns <> '{}';
+  IF NOT FOUND THEN
+    RAISE undefined_object USING MESSAGE = format(
+      'no column takes its ids from sequence %I.%I; see id_reserve.status', schema_name, sequence_name);
+  END IF;
+  CALL id_reserve.fill(source, ids);
+END $$;
+
+
+-- The set-up of a column --------------------------------------------------------------------------
+
+-- Refuses a column whose ids the cluster could repeat, or whose default would lose its meaning.
+CREATE OR REPLACE PROCEDURE id_reserve.check_column(
+  table_name regclass, column_name text, sequence text)
+LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
+DECLARE
+  shown text := format('%s.%I', table_name, column_name);
+  target record;
+  own record;
+  highest numeric;
+  drawn bigint;
+BEGIN
+  SELECT a.attnum, format_type(a.atttypid, a.atttypmod) AS type, t.typcategory,
+         f.oid AS default_id, pg_get_expr(f.adbin, f.adrelid) AS expression INTO target
+  FROM pg_attribute a JOIN pg_type t ON t.oid = a.atttypid
+  LEFT JOIN pg_attrdef f ON f.adrelid = a.attrelid AND f.adnum = a.attnum
+  WHERE a.attrelid = table_name AND a.attname = column_name AND a.attnum > 0 AND NOT a.attisdropped;
+  IF NOT FOUND THEN
+    RAISE undefined_column USING MESSAGE = format('column %s does not exist', shown);
+  ELSIF target.typcategory <> 'N' THEN
+    RAISE datatype_mismatch USING
+      MESSAGE = format('column %s has the type %s, but ids are numbers', shown, target.type);
+  ELSIF target.expression !~ '^(nextval|public\.global_nextval|id_reserve\.next_id)'
+                             '\(''([^'']|'''')*''::(regclass|text)\)$' THEN
+    RAISE feature_not_supported USING
+      MESSAGE = format('the default of column %s is not a plain draw: %s', shown, target.expression),
+      HINT = 'If plain ids can replace it, drop the default first.';
+  END IF;
+
+  -- The draw comes second, so it lies above every id that the cluster has given to these rows.
+  EXECUTE format('SELECT max(%I) FROM %s', column_name, table_name) INTO highest;
+  drawn := id_reserve.ask(format('SELECT nextval(%L)', sequence), 'id bigint') ->> 'id';
+  EXECUTE format('SELECT $1::%s', target.type) USING drawn;
+  IF highest >= drawn THEN
+    RAISE object_not_in_prerequisite_state USING
+      MESSAGE = format('column %s has the id %s, but sequence %s is only at %s',
+                       shown, highest, sequence, drawn),
+      HINT = 'Import all databases with --caps: see docs/develop/column-default.md.';
+  END IF;
+
+  -- The sequence of the default, or that of the identity.
+  SELECT s.seqrelid::regclass AS name, s.seqmax INTO own
+  FROM pg_sequence s JOIN pg_depend d
+    ON (d.classid, d.objid, d.refclassid, d.refobjid)
+       = ('pg_attrdef'::regclass, target.default_id, 'pg_class'::regclass, s.seqrelid)
+    OR (d.classid, d.objid, d.refclassid, d.refobjid, d.refobjsubid, d.deptype)
+       = ('pg_class'::regclass, s.seqrelid, 'pg_class'::regclass, table_name, target.attnum, 'i')
+  WHERE s.seqmax >= drawn AND s.seqrelid NOT IN (SELECT tickets FROM id_reserve.sequences);
+  IF FOUND THEN
+    RAISE object_not_in_prerequisite_state USING
+      MESSAGE = format('sequence %s is not capped: its MAXVALUE is %s, and the cluster is at %s',
+                       own.name, own.seqmax, drawn),
+      DETAIL = 'A database that still uses its own sequence could repeat the ids of the cluster.',
+      HINT = 'Cap the sequence in every database: see docs/develop/column-default.md.';
+  END IF;
+END $$;
+
+-- Makes a column take its ids from a sequence of the cluster. The names are plain text, not SQL.
+CREATE OR REPLACE PROCEDURE id_reserve.take_over(
+  table_name regclass, column_name text, sequence_name text, schema_name text DEFAULT 'public')
+LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp SET lock_timeout = '1s'
+SET client_min_messages = warning AS $$
+DECLARE
+  sequence text := format('%I.%I', schema_name, sequence_name);
+  -- The name is the same in every database, and fits however long that of the sequence is.
+  counter text := 'id_reserve.tickets_' || left(encode(sha256(convert_to(
+                    jsonb_build_array(schema_name, sequence_name)::text, 'UTF8')), 'hex'), 16);
+  source id_reserve.sequences;
+BEGIN
+  PERFORM id_reserve.check_sequence(schema_name, sequence_name);
+  CALL id_reserve.check_column(table_name, column_name, sequence);
+
+  -- The high MINVALUE stops a script that sets the sequence of each default to the highest id.
+  EXECUTE format('CREATE SEQUENCE IF NOT EXISTS %s MINVALUE 5000000000000000000', counter);
+  EXECUTE format('COMMENT ON SEQUENCE %s IS %L', counter,
+                 jsonb_build_object('schema', schema_name, 'name', sequence_name));
+  EXECUTE format('GRANT USAGE, SELECT ON SEQUENCE %s TO PUBLIC', counter);
+  SELECT * INTO STRICT source FROM id_reserve.sequences WHERE tickets = counter::regclass;
+  CALL id_reserve.fill(source);
+
+  -- The table's lock comes last, so that its other statements never wait for the cluster.
+  EXECUTE format('ALTER TABLE %1$s ALTER %2$I DROP IDENTITY IF EXISTS', table_name, column_name);
+  EXECUTE format('ALTER TABLE %1$s ALTER %2$I SET DEFAULT id_reserve.next_id(%3$L)',
+                 table_name, column_name, counter);
+END $$;
+
+
+-- Privileges --------------------------------------------------------------------------------------
+
+-- Every role may take ids, and read what pg_dump reads. Only the owner may refill or set up.
+REVOKE ALL ON ALL ROUTINES IN SCHEMA id_reserve FROM PUBLIC;
+GRANT USAGE ON SCHEMA id_reserve TO PUBLIC;
+GRANT SELECT ON ALL TABLES IN SCHEMA id_reserve TO PUBLIC;
+GRANT SELECT ON ALL SEQUENCES IN SCHEMA id_reserve TO PUBLIC;
+GRANT UPDATE ON SEQUENCE id_reserve.last_id TO PUBLIC;
+GRANT EXECUTE ON FUNCTION id_reserve.next_id, id_reserve.draw_directly, id_reserve.next_ticket
+  TO PUBLIC;
+
+-- A wrong host or password fails now, and not at the first refill.
+DO $$ BEGIN PERFORM id_reserve.ask('SELECT 1', 'one integer', '5 seconds'); END $$;
+COMMIT;

@@ -1,0 +1,106 @@
+package io.nextval.examples.columndefault;
+
+import io.nextval.testkit.Clusters;
+import io.nextval.testkit.Distribution;
+import io.nextval.testkit.FreePorts;
+import io.nextval.testkit.Sql;
+import io.nextval.testkit.TestCluster;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** A cluster with PostgreSQL ports, and the database servers of one test. */
+final class Deployment {
+    private final Path programs;
+    private final Path directory;
+    private final TestCluster cluster;
+    private final List<Integer> ports;
+    private final List<Server> servers = new ArrayList<>();
+
+    Deployment(Version version, Path directory, Clusters clusters, int nodes) throws IOException {
+        this.programs = version.programs();
+        this.directory = directory;
+        Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxrwxrwx"));
+        Files.copy(
+                Distribution.find().directory().resolve("examples/column-default/id_reserve.sql"),
+                script());
+        this.cluster = clusters.prepare(nodes);
+        this.ports = FreePorts.next(nodes);
+        for (int i = 0; i < nodes; i++) {
+            cluster.nodes()
+                    .get(i)
+                    .startBy(List.of("env", "NEXTVAL_POSTGRES=127.0.0.1:" + ports.get(i)));
+        }
+        cluster.restartAll();
+        cluster.awaitLeaders();
+    }
+
+    /** Returns this test's copy of the archive's SQL file. */
+    Path script() {
+        return directory.resolve("id_reserve.sql");
+    }
+
+    TestCluster cluster() {
+        return cluster;
+    }
+
+    /** Runs statements on the cluster, as its administrator. */
+    void onCluster(String... statements) throws SQLException {
+        for (String statement : statements) {
+            Sql.execute(cluster.url(), statement);
+        }
+    }
+
+    /** Returns psql's options with the hosts and ports of the nodes. */
+    String addresses() {
+        return "-v hosts=%s -v ports=%s"
+                .formatted(
+                        String.join(",", Collections.nCopies(ports.size(), "127.0.0.1")),
+                        ports.stream().map(String::valueOf).collect(Collectors.joining(",")));
+    }
+
+    /** Returns a server that has no data directory yet. */
+    Server prepareServer() {
+        Server server = new Server(programs, directory, "data" + servers.size());
+        servers.add(server);
+        return server;
+    }
+
+    Server startServer(String options) throws IOException, InterruptedException {
+        Server server = prepareServer();
+        server.run("initdb -N -A trust -U postgres -E UTF8 --no-locale --wal-segsize 1");
+        server.start(options);
+        return server;
+    }
+
+    void install(Database database) throws IOException, InterruptedException {
+        database.server()
+                .run(
+                        "psql -Xq %s -v user=nextval -v password=none -f id_reserve.sql %s"
+                                .formatted(addresses(), database.name()));
+    }
+
+    /** Creates a database whose table {@code orders} takes its ids from {@code order_ids}. */
+    Database shop(Server server, String name) throws Exception {
+        onCluster("CREATE SEQUENCE IF NOT EXISTS order_ids");
+        server.database("postgres").execute("CREATE DATABASE " + name);
+        Database shop = server.database(name);
+        install(shop);
+        shop.execute("CREATE TABLE orders (id bigint NOT NULL, item text)");
+        shop.execute("CALL id_reserve.take_over('orders', 'id', 'order_ids')");
+        return shop;
+    }
+
+    void stopServers() throws IOException, InterruptedException {
+        for (Server server : servers) {
+            server.stop("immediate");
+        }
+    }
+}
