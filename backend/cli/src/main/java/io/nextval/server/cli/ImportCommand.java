@@ -12,6 +12,7 @@ import io.nextval.server.cli.connect.Passwords;
 import io.nextval.server.cli.connect.SourceDatabase;
 import io.nextval.server.cli.connect.Target;
 import io.nextval.server.cli.importing.Caps;
+import io.nextval.server.cli.importing.CapsAdvice;
 import io.nextval.server.cli.importing.ColumnAdvice;
 import io.nextval.server.cli.importing.DumpLoader;
 import io.nextval.server.cli.importing.DumpScript;
@@ -494,6 +495,9 @@ final class ImportCommand implements Callable<Integer> {
         String columns = caps.isGiven() || caps.lifts() ? "" : ColumnAdvice.of(outcomes);
         if (!columns.isEmpty()) {
             streams.err().println(columns);
+        }
+        if (!caps.isGiven() && !caps.lifts()) {
+            CapsAdvice.of(from, outcomes).ifPresent(streams::warn);
         }
         return failed ? StartupException.EXIT_FAILURE : 0;
     }
