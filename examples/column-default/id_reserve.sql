@@ -69,19 +69,16 @@ FROM id_reserve.nodes \gexec
 CREATE SEQUENCE IF NOT EXISTS id_reserve.preferred_node;
 CREATE SEQUENCE IF NOT EXISTS id_reserve.outage MINVALUE 0 MAXVALUE 1;
 
--- The schema of dblink is on no search path here, because other roles may create functions in it.
-CREATE OR REPLACE FUNCTION id_reserve.dblink_schema() RETURNS regnamespace
-LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
-  SELECT extnamespace::regnamespace FROM pg_extension WHERE extname = 'dblink'
-$$;
-
 -- Runs a statement on one node, and returns its row, or NULL if it has none. The session keeps the
 -- connection, unless an answer may still arrive on it.
 CREATE OR REPLACE FUNCTION id_reserve.ask_node(
   server text, statement text, columns text, timeout interval) RETURNS jsonb
 LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
 DECLARE
-  dblink regnamespace := id_reserve.dblink_schema();
+  -- The schema of dblink is on no search path here, because other roles may create functions in it.
+  dblink regnamespace := (SELECT extnamespace FROM pg_extension WHERE extname = 'dblink');
+  -- When this file runs again, a server gets a new OID, so sessions leave its former address.
+  link text := (SELECT 'id_reserve ' || oid FROM pg_foreign_server WHERE srvname = server);
   is_connected text := format('SELECT $1 = ANY (%s.dblink_get_connections())', dblink);
   next_result text :=
     format('SELECT to_jsonb(r) FROM %s.dblink_get_result($1) AS r (%s)', dblink, columns);
@@ -89,31 +86,31 @@ DECLARE
   yes boolean;
   answer jsonb;
 BEGIN
-  EXECUTE is_connected INTO yes USING server;
+  EXECUTE is_connected INTO yes USING link;
   IF yes IS NOT TRUE THEN
-    EXECUTE format('SELECT %s.dblink_connect($1, $1)', dblink) USING server;
+    EXECUTE format('SELECT %s.dblink_connect($1, $2)', dblink) USING link, server;
   END IF;
   -- dblink() would wait for a frozen node for ever.
-  EXECUTE format('SELECT %s.dblink_send_query($1, $2) = 1', dblink) INTO yes USING server, statement;
+  EXECUTE format('SELECT %s.dblink_send_query($1, $2) = 1', dblink) INTO yes USING link, statement;
   IF NOT yes THEN
     RAISE connection_failure USING MESSAGE = 'the connection is lost';
   END IF;
   deadline := clock_timestamp() + timeout;
   LOOP
-    EXECUTE format('SELECT %s.dblink_is_busy($1) = 1', dblink) INTO yes USING server;
+    EXECUTE format('SELECT %s.dblink_is_busy($1) = 1', dblink) INTO yes USING link;
     EXIT WHEN NOT yes;
     IF clock_timestamp() > deadline THEN
       RAISE connection_failure USING MESSAGE = 'the node has not answered in time';
     END IF;
     PERFORM pg_sleep(0.001);
   END LOOP;
-  EXECUTE next_result INTO answer USING server;
-  EXECUTE next_result USING server; -- the end of the results
+  EXECUTE next_result INTO answer USING link;
+  EXECUTE next_result USING link; -- the end of the results
   RETURN answer;
 EXCEPTION WHEN OTHERS OR query_canceled THEN
-  EXECUTE is_connected INTO yes USING server;
+  EXECUTE is_connected INTO yes USING link;
   IF yes THEN
-    EXECUTE format('SELECT %s.dblink_disconnect($1)', dblink) USING server;
+    EXECUTE format('SELECT %s.dblink_disconnect($1)', dblink) USING link;
   END IF;
   RAISE;
 END $$;
@@ -266,7 +263,8 @@ BEGIN
   RETURN id_reserve.ask(format('SELECT nextval(%L)', sequence), 'id bigint', '5 seconds') ->> 'id';
 END $$;
 
--- Runs for every row. It has the caller's privileges, which spares it the cost of a search path.
+-- Runs for every row. It has the caller's privileges, which spares it the cost of a search path;
+-- its operators all match those of pg_catalog exactly.
 -- A setting keeps the rest of the block until the transaction ends, which halves the time of a bulk
 -- load. It maps tickets as the table does, so a rollback to an earlier value is harmless.
 CREATE OR REPLACE FUNCTION id_reserve.next_id(tickets regclass) RETURNS bigint
@@ -284,7 +282,8 @@ BEGIN
     SELECT ARRAY[b.tickets::bigint, ticket, b.last_ticket,
                  b.first_id + (ticket - b.first_ticket) * b.increment, b.increment] INTO block
     FROM id_reserve.usable_blocks b
-    WHERE b.tickets = next_id.tickets AND b.last_ticket >= ticket AND b.first_ticket <= ticket;
+    WHERE b.tickets::oid = next_id.tickets::oid
+      AND b.last_ticket >= ticket AND b.first_ticket <= ticket;
     IF FOUND THEN
       id := block[4];
       block := pg_catalog.set_config('id_reserve.block', block::text, true);
@@ -318,7 +317,7 @@ BEGIN
     'SELECT keys, accounts FROM nextval.sequence_usage' || condition, 'keys bigint, accounts bigint');
   IF facts IS NULL THEN
     RAISE undefined_table USING
-      MESSAGE = format('the Nextval user finds no sequence %s on the cluster', sequence),
+      MESSAGE = format('the cluster has no sequence %s', sequence),
       HINT = 'Import or create the sequence, and grant USAGE on it.';
   END IF;
   problem := CASE
@@ -404,7 +403,9 @@ DECLARE
   facts jsonb;
   values_left numeric;
   ids_max bigint;
-  state id_reserve.status;
+  held bigint;
+  rate numeric;
+  wanted numeric;
   missing bigint;
 BEGIN
   -- Refills take turns, so that they do not both draw what is missing.
@@ -424,13 +425,13 @@ BEGIN
       at_least, values_left, source.schema_name, source.sequence_name);
   END IF;
 
-  SELECT * INTO state FROM id_reserve.status s
+  SELECT coalesce(max(ids_left), 0), max(ids_per_second) INTO held, rate FROM id_reserve.status s
   WHERE s.schema_name = source.schema_name AND s.sequence_name = source.sequence_name;
-  missing := greatest(coalesce(state.ids_per_second * extract(epoch FROM reserve_time), 0), block_min)
-             - coalesce(state.ids_left, 0);
-  missing := greatest(
-    CASE WHEN missing > 0 THEN least(greatest(missing, block_min), ids_max - coalesce(state.ids_left, 0)) END,
-    at_least - coalesce(state.ids_left, 0));
+  wanted := greatest(rate * extract(epoch FROM reserve_time), block_min);
+  IF held < wanted THEN
+    wanted := greatest(wanted, held + block_min); -- few large blocks, not many small ones
+  END IF;
+  missing := greatest(least(wanted, ids_max), at_least) - held;
   WHILE missing > 0 LOOP
     CALL id_reserve.add_block(source, facts, least(missing, block_max));
     missing := missing - block_max;
@@ -455,6 +456,8 @@ DECLARE
   source id_reserve.sequences;
   failures text[];
 BEGIN
+  -- A procedure that commits cannot have a SET clause.
+  SET LOCAL search_path = pg_catalog, pg_temp;
   IF (reserve_time > '0' AND reserve_max > 0) IS NOT TRUE THEN
     RAISE invalid_parameter_value USING MESSAGE = 'reserve_time and reserve_max must be positive';
   END IF;
@@ -462,6 +465,7 @@ BEGIN
     COMMIT;
     -- A serializable refill could make the application's transactions fail.
     SET TRANSACTION ISOLATION LEVEL READ COMMITTED;
+    SET LOCAL search_path = pg_catalog, pg_temp;
     BEGIN
       CALL id_reserve.fill(source, 0, reserve_time, reserve_max);
     EXCEPTION
@@ -470,9 +474,10 @@ BEGIN
     END;
   END LOOP;
   COMMIT;
+  SET LOCAL search_path = pg_catalog, pg_temp;
   IF failures IS NOT NULL THEN
     RAISE object_not_in_prerequisite_state USING
-      MESSAGE = 'some reserves were not refilled: ' || pg_catalog.array_to_string(failures, '; ');
+      MESSAGE = 'some reserves were not refilled: ' || array_to_string(failures, '; ');
   END IF;
 END $$;
 
@@ -596,3 +601,7 @@ GRANT EXECUTE ON FUNCTION id_reserve.next_id, id_reserve.draw_directly, id_reser
 -- A wrong host or password fails now, and not at the first refill.
 DO $$ BEGIN PERFORM id_reserve.ask('SELECT 1', 'one integer', '5 seconds'); END $$;
 COMMIT;
+
+-- The new hosts may belong to another cluster, so a second run replaces every reserve.
+DO $$ BEGIN PERFORM setval('id_reserve.generation', last_value) FROM id_reserve.generation; END $$;
+CALL id_reserve.refill();

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.nextval.examples.harness.Readme;
+import io.nextval.examples.harness.Run;
 import io.nextval.testkit.Clusters;
 import io.nextval.testkit.FreePorts;
 import io.nextval.testkit.NodeProcess;
+import io.nextval.testkit.SourceTree;
 import io.nextval.testkit.TestCluster;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 
@@ -34,6 +36,19 @@ import java.util.stream.Stream;
 @Timeout(300)
 final class ColumnDefaultFaultIT {
     private static final int ROWS = 150;
+    private static final long FIRST_ID = 5000;
+
+    /** Replaces the README's reserve by {@code global_nextval}. */
+    private static final String STRICT_ORDER =
+            """
+            set -e
+            psql -X -h $HOSTS -p $PORTS -U nextval -c 'CREATE SEQUENCE strict_ids START %d' nextval
+            for shard in $SHARD1 $SHARD2; do
+                psql -X -v ON_ERROR_STOP=1 -v hosts=$HOSTS -v ports=$PORTS -v user=nextval -v password= \\
+                    -f examples/column-default/global_nextval.sql \\
+                    -c "ALTER TABLE orders ALTER id SET DEFAULT global_nextval('strict_ids')" $shard
+            done"""
+                    .formatted(FIRST_ID);
 
     @RegisterExtension final Clusters clusters = new Clusters();
 
@@ -51,20 +66,20 @@ final class ColumnDefaultFaultIT {
                 EmbeddedPostgres second = shard();
                 Connection one = first.getPostgresDatabase().getConnection();
                 Connection two = second.getPostgresDatabase().getConnection()) {
+            Map<String, String> variables =
+                    Map.of(
+                            "HOSTS",
+                            "127.0.0.1,127.0.0.1,127.0.0.1",
+                            "PORTS",
+                            ports.stream().map(String::valueOf).collect(Collectors.joining(",")),
+                            "SHARD1",
+                            uri(first),
+                            "SHARD2",
+                            uri(second));
             Readme readme = Readme.ofThisModule();
-            readme.assertShows(
-                    readme.run(
-                            Map.of(
-                                    "HOSTS",
-                                    "127.0.0.1,127.0.0.1,127.0.0.1",
-                                    "PORTS",
-                                    ports.stream()
-                                            .map(String::valueOf)
-                                            .collect(Collectors.joining(",")),
-                                    "SHARD1",
-                                    uri(first),
-                                    "SHARD2",
-                                    uri(second))));
+            readme.assertShows(readme.run(variables));
+            Run strict = Run.of(STRICT_ORDER, SourceTree.ROOT, variables);
+            assertThat(strict.exitCode()).as(strict.errors()).isZero();
             NodeProcess connected = cluster.nodes().get(0);
 
             Queue<Long> ids = new ConcurrentLinkedQueue<>();
@@ -85,7 +100,7 @@ final class ColumnDefaultFaultIT {
 
             assertThat(ids).hasSize(2 * ROWS).doesNotHaveDuplicates();
             // Each shard loses at most the one number that was in flight.
-            assertThat(Collections.max(ids)).isBetween(4L + 2 * ROWS, 4L + 2 * ROWS + 2);
+            assertThat(Collections.max(ids)).isBetween(FIRST_ID + 2 * ROWS - 1, FIRST_ID + 2 * ROWS + 1);
             refuses(one, "SELECT lastval()", "55000");
 
             cluster.restart(connected);

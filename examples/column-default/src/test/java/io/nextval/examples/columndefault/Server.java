@@ -77,17 +77,15 @@ final class Server {
         }
     }
 
-    /** Kills a backend. The postmaster survives, so its start time stays the same in recovery. */
-    void crashBackend() throws Exception {
-        Database database = database("postgres");
-        database.execute(
-                "CREATE UNLOGGED TABLE IF NOT EXISTS alive (); INSERT INTO alive DEFAULT VALUES");
-        try (Session victim = database.connect()) {
-            ProcessHandle.of(victim.number("SELECT pg_backend_pid()"))
-                    .orElseThrow()
-                    .destroyForcibly();
-            awaitTrue("SELECT count(*) = 0 FROM alive");
-        }
+    /**
+     * Kills the WAL writer, and waits for the recovery. The postmaster survives, so its
+     * start time stays the same.
+     */
+    void crash(long writer) throws IOException, InterruptedException {
+        run("kill -KILL " + writer);
+        awaitTrue(
+                "SELECT count(*) = 1 FROM pg_stat_activity WHERE backend_type = 'walwriter' AND pid <> "
+                        + writer);
     }
 
     void awaitTrue(String query) {
