@@ -43,7 +43,6 @@ CREATE EXTENSION IF NOT EXISTS dblink;
 CREATE SCHEMA IF NOT EXISTS id_reserve;
 SET LOCAL search_path = pg_catalog, pg_temp;
 
-
 -- The connections ---------------------------------------------------------------------------------
 
 -- Each node is a foreign server of its own, because libpq would keep choosing a first host that
@@ -65,9 +64,51 @@ SELECT format('CREATE USER MAPPING FOR CURRENT_USER SERVER %I OPTIONS (user %L, 
               server, :'user', :'password')
 FROM id_reserve.nodes \gexec
 
--- All sessions share these two variables. They are sequences, so that they outlast a rollback.
+-- All sessions share these variables. They are sequences, so that they outlast a rollback.
 CREATE SEQUENCE IF NOT EXISTS id_reserve.preferred_node;
 CREATE SEQUENCE IF NOT EXISTS id_reserve.outage MINVALUE 0 MAXVALUE 1;
+CREATE SEQUENCE IF NOT EXISTS id_reserve.interrupted_pid MINVALUE 0;
+
+-- Runs a statement that connects to a node, or NULL to only wait for the turn. From PostgreSQL 16
+-- on, dblink ignores connect_timeout, and a login to a frozen node never ends. So only one session
+-- at a time logs in to each node, and the next one interrupts it if it is stuck.
+CREATE OR REPLACE FUNCTION id_reserve.log_in(server text, statement text) RETURNS boolean
+LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp SET lock_timeout = '2500ms' AS $$
+DECLARE
+  class oid := 'pg_foreign_server'::regclass;
+  node oid := (SELECT oid FROM pg_foreign_server WHERE srvname = server);
+  holder text := 'SELECT pid FROM pg_locks WHERE locktype = ''advisory'' AND granted'
+    ' AND (classid, objid, objsubid) = ($1, $2, 2)'
+    ' AND database = (SELECT oid FROM pg_database WHERE datname = current_database())';
+  before integer;
+  after integer;
+BEGIN
+  IF NOT pg_try_advisory_xact_lock(class::integer, node::integer) THEN
+    EXECUTE holder INTO before USING class, node;
+    PERFORM pg_advisory_xact_lock(class::integer, node::integer);
+  END IF;
+  EXECUTE coalesce(statement, 'SELECT');
+  RAISE SQLSTATE 'P0NV0'; -- The rollback releases the lock, and keeps the connection.
+EXCEPTION
+  WHEN SQLSTATE 'P0NV0' THEN RETURN true;
+  WHEN lock_not_available THEN
+    -- Only one waiter interrupts the holder, because a second cancel would fail its INSERT.
+    IF pg_try_advisory_xact_lock(class::integer, 0) THEN
+      IF (SELECT last_value <> before FROM id_reserve.interrupted_pid) THEN
+        EXECUTE holder INTO after USING class, node;
+        PERFORM setval('id_reserve.interrupted_pid', after), pg_cancel_backend(after)
+        WHERE after = before;
+      END IF;
+    END IF;
+    RETURN false;
+  WHEN query_canceled THEN
+    PERFORM setval('id_reserve.interrupted_pid', 0) FROM id_reserve.interrupted_pid
+    WHERE last_value = pg_backend_pid();
+    IF NOT FOUND THEN
+      RAISE;
+    END IF;
+    RETURN false;
+END $$;
 
 -- Runs a statement on one node, and returns its row, or NULL if it has none. The session keeps the
 -- connection, unless an answer may still arrive on it.
@@ -88,7 +129,10 @@ DECLARE
 BEGIN
   EXECUTE is_connected INTO yes USING link;
   IF yes IS NOT TRUE THEN
-    EXECUTE format('SELECT %s.dblink_connect($1, $2)', dblink) USING link, server;
+    IF NOT id_reserve.log_in(server, format('SELECT %s.dblink_connect(%L, %L)', dblink, link, server))
+    THEN
+      RAISE connection_failure USING MESSAGE = 'the node has not answered a login in time';
+    END IF;
   END IF;
   -- dblink() would wait for a frozen node for ever.
   EXECUTE format('SELECT %s.dblink_send_query($1, $2) = 1', dblink) INTO yes USING link, statement;
@@ -158,7 +202,6 @@ EXCEPTION WHEN query_canceled THEN
   END IF;
   RAISE;
 END $$;
-
 
 -- The reserve -------------------------------------------------------------------------------------
 
@@ -234,7 +277,6 @@ FROM id_reserve.sequences s,
               WHERE r.tickets = s.tickets) AS used (rate, refilled_at)
 WHERE s.columns <> '{}';
 
-
 -- The column default ------------------------------------------------------------------------------
 
 -- Only its value in the session matters, which lastval() returns.
@@ -295,7 +337,6 @@ BEGIN
   unused := pg_catalog.nextval('id_reserve.last_id');
   RETURN pg_catalog.setval('id_reserve.last_id', id);
 END $$;
-
 
 -- The refill --------------------------------------------------------------------------------------
 
@@ -408,6 +449,7 @@ DECLARE
   wanted numeric;
   missing bigint;
 BEGIN
+  PERFORM id_reserve.log_in(server, NULL) FROM id_reserve.nodes; -- frees a session that is stuck
   -- Refills take turns, so that they do not both draw what is missing.
   PERFORM pg_advisory_xact_lock('pg_class'::regclass::integer, 'id_reserve.blocks'::regclass::integer);
   facts := id_reserve.check_sequence(source.schema_name, source.sequence_name);
@@ -498,7 +540,6 @@ BEGIN
   CALL id_reserve.fill(source, ids);
 END $$;
 
-
 -- The set-up of a column --------------------------------------------------------------------------
 
 -- Refuses a column whose ids the cluster could repeat, or whose default would lose its meaning.
@@ -586,7 +627,6 @@ BEGIN
                  table_name, column_name, counter);
 END $$;
 
-
 -- Privileges --------------------------------------------------------------------------------------
 
 -- Every role may take ids, and read what pg_dump reads. Only the owner may refill or set up.
@@ -599,7 +639,7 @@ GRANT EXECUTE ON FUNCTION id_reserve.next_id, id_reserve.draw_directly, id_reser
   TO PUBLIC;
 
 -- A wrong host or password fails now, and not at the first refill.
-DO $$ BEGIN PERFORM id_reserve.ask('SELECT 1', 'one integer', '5 seconds'); END $$;
+DO $$ BEGIN PERFORM id_reserve.ask('SELECT 1', 'one integer'); END $$;
 COMMIT;
 
 -- The new hosts may belong to another cluster, so a second run replaces every reserve.

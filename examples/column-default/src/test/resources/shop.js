@@ -5,7 +5,8 @@ const { Pool } = require('pg');
 
 const pool = new Pool({ connectionString: process.argv[3] });
 
-http.createServer(async (request, response) => {
+// An idle connection stays open, or a request could race with its closing.
+http.createServer({ keepAliveTimeout: 0 }, async (request, response) => {
   try {
     const { rows } = await pool.query(request.method === 'POST'
       ? "INSERT INTO orders (item) VALUES ('tea') RETURNING id"

@@ -100,7 +100,8 @@ final class ColumnDefaultFaultIT {
 
             assertThat(ids).hasSize(2 * ROWS).doesNotHaveDuplicates();
             // Each shard loses at most the one number that was in flight.
-            assertThat(Collections.max(ids)).isBetween(FIRST_ID + 2 * ROWS - 1, FIRST_ID + 2 * ROWS + 1);
+            assertThat(Collections.max(ids))
+                    .isBetween(FIRST_ID + 2 * ROWS - 1, FIRST_ID + 2 * ROWS + 1);
             refuses(one, "SELECT lastval()", "55000");
 
             cluster.restart(connected);

@@ -58,6 +58,12 @@ final class Deployment {
         }
     }
 
+    /** Draws through a node's PostgreSQL port, and so waits until the node has found the leader. */
+    void awaitDraw(int node, Server client) throws IOException, InterruptedException {
+        String command = "psql -X -p %d -U nextval -c \"SELECT nextval('order_ids')\" nextval";
+        client.run(command.formatted(ports.get(node)));
+    }
+
     /** Returns psql's options with the hosts and ports of the nodes. */
     String addresses() {
         return "-v hosts=%s -v ports=%s"

@@ -162,7 +162,9 @@ final class ReserveColumnsFaultIT {
         assertThat(Sql.rows(url, comment)).containsExactly("[optimizers: pooled 50, none]");
         deployment.onCluster("COMMENT ON SEQUENCE order_ids IS NULL");
         shop.refill();
-        assertThat(Sql.failure(url, "ALTER SEQUENCE order_ids ADD OPTIMIZER 'hilo 50'").getSQLState())
+        assertThat(
+                        Sql.failure(url, "ALTER SEQUENCE order_ids ADD OPTIMIZER 'hilo 50'")
+                                .getSQLState())
                 .isEqualTo("23P01");
     }
 

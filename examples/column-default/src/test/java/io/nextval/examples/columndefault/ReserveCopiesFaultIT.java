@@ -47,8 +47,12 @@ final class ReserveCopiesFaultIT {
     static Stream<Arguments> bugs() {
         String restore = "WHERE log_cnt > 0";
         return Stream.of(
-                arguments(Step.COPY_OF_FILES, List.of("b.server_start = pg_postmaster_start_time\\(\\)\\s+AND")),
-                arguments(Step.TEMPLATE, List.of("AND b.tickets_file = pg_relation_filepath\\(b.tickets\\)")),
+                arguments(
+                        Step.COPY_OF_FILES,
+                        List.of("b.server_start = pg_postmaster_start_time\\(\\)\\s+AND")),
+                arguments(
+                        Step.TEMPLATE,
+                        List.of("AND b.tickets_file = pg_relation_filepath\\(b.tickets\\)")),
                 arguments(Step.DATA_OVER_ORIGINAL, List.of(restore)),
                 arguments(Step.CRASH, List.of(restore, "UNLOGGED(?= TABLE)")));
     }

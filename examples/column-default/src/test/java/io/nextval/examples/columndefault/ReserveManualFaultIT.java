@@ -24,7 +24,8 @@ import java.util.regex.Pattern;
 @Tag("nightly")
 @Timeout(300)
 final class ReserveManualFaultIT {
-    private static final Pattern COMMANDS = Pattern.compile("(?s)```(?:sh\n|\n(?:\\* ){5})(.*?)```");
+    private static final Pattern COMMANDS =
+            Pattern.compile("(?s)```(?:sh\n|\n(?:\\* ){5})(.*?)```");
 
     @RegisterExtension final Deployments deployments = new Deployments();
 
@@ -79,7 +80,9 @@ final class ReserveManualFaultIT {
 
         deployment.install(shop);
         shop.refuses(
-                "CALL id_reserve.take_over('orders', 'id', 'orders_id_seq')", "55000", "not capped");
+                "CALL id_reserve.take_over('orders', 'id', 'orders_id_seq')",
+                "55000",
+                "not capped");
     }
 
     private static Database shard(Deployment deployment, String type) throws Exception {

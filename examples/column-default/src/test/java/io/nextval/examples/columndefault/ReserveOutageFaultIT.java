@@ -12,13 +12,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
@@ -55,8 +60,8 @@ final class ReserveOutageFaultIT {
             List<NodeProcess> lost = cluster.nodes().subList(1, 3);
             cluster.killTogether(lost);
             List<Answer> during = new ArrayList<>(first.answers(first.sent(), OUTAGE));
-            assertThat(first.answers(0, first.sent())).allMatch(Answer::served);
-            assertThat(second.answers(0, second.sent())).allMatch(Answer::served);
+            assertThat(first.answers(0, first.sent())).filteredOn(each -> !each.served()).isEmpty();
+            assertThat(second.answers(0, second.sent())).filteredOn(each -> !each.served()).isEmpty();
             System.out.printf(
                     "%s without a quorum: each shard served %d requests, the slowest in %s%n",
                     OUTAGE,
@@ -99,27 +104,45 @@ final class ReserveOutageFaultIT {
                 .allMatch(answer -> answer.body().equals("NV001"));
     }
 
-    @Test
-    void directDrawsAndRefillsPassAFrozenFirstNode(@TempDir Path directory) throws Exception {
-        Deployment deployment = deployments.start(Version.OLDEST, directory, 3);
+    /** The newest version's dblink has no timeout for a login. */
+    @ParameterizedTest
+    @EnumSource(names = {"OLDEST", "NEWEST"})
+    void directDrawsAndRefillsPassAFrozenFirstNode(Version version, @TempDir Path directory)
+            throws Exception {
+        Deployment deployment = deployments.start(version, directory, 3);
         TestCluster cluster = deployment.cluster();
         Database shop = deployment.shop(deployment.startServer(""), "shop");
         List<Long> ids = new ArrayList<>(shop.insert(shop.idsLeft()));
+        ExecutorService pool = Executors.newCachedThreadPool();
         try (Session session = shop.connect()) {
             ids.addAll(session.insert(1));
             NodeProcess frozen = cluster.nodes().get(0);
-            boolean led = frozen.equals(cluster.leaderOf(cluster.groupOf("order_ids")));
             int group = cluster.groupOf("order_ids");
             frozen.pause();
-            if (led) {
-                cluster.awaitOtherLeader(group, frozen);
+            cluster.awaitOtherLeader(group, frozen);
+            deployment.awaitDraw(1, shop.server());
+            deployment.awaitDraw(2, shop.server());
+            String preferTheFrozenNode = "SELECT setval('id_reserve.preferred_node', 1)";
+
+            shop.execute(preferTheFrozenNode);
+            ids.addAll(session.insert(2));
+            shop.execute(preferTheFrozenNode);
+            Callable<List<Long>> insert = () -> shop.insert(2);
+            for (Future<List<Long>> each : pool.invokeAll(List.of(insert, insert, insert))) {
+                ids.addAll(each.get());
             }
 
-            ids.addAll(session.insert(2));
-            ids.addAll(shop.insert(2));
+            shop.execute(preferTheFrozenNode);
+            Future<?> earlier = pool.submit(() -> refill(shop));
+            shop.server()
+                    .awaitTrue(
+                            "SELECT count(*) > 0 FROM pg_locks WHERE classid = 'pg_foreign_server'::regclass");
             shop.refill();
+            earlier.get();
             frozen.resume();
             ids.addAll(session.insert(2));
+        } finally {
+            pool.shutdownNow();
         }
         assertThat(shop.idsLeft()).isGreaterThan(900);
         assertThat(ids).doesNotHaveDuplicates();

@@ -25,6 +25,10 @@ import java.util.concurrent.FutureTask;
 @Tag("nightly")
 @Timeout(300)
 final class ReserveRefillFaultIT {
+    /** Whether so many sessions refill, wait to refill, or draw directly during an outage. */
+    private static final String TURNS =
+            "SELECT count(*) = %d FROM pg_locks WHERE locktype = 'advisory' AND classid = 'pg_class'::regclass";
+
     @RegisterExtension final Deployments deployments = new Deployments();
 
     @Test
@@ -84,12 +88,12 @@ final class ReserveRefillFaultIT {
 
             node.pause();
             Future<?> first = inBackground(() -> refill(interrupted));
-            server.awaitTrue("SELECT count(*) = 1 FROM pg_locks WHERE locktype = 'advisory'");
+            server.awaitTrue(TURNS.formatted(1));
             List<Future<?>> others = new ArrayList<>();
             for (int i = 0; i < 2; i++) {
                 others.add(inBackground(() -> refill(shop)));
             }
-            server.awaitTrue("SELECT count(*) = 3 FROM pg_locks WHERE locktype = 'advisory'");
+            server.awaitTrue(TURNS.formatted(3));
             ids.addAll(shop.insert(5));
             shop.execute("SELECT pg_cancel_backend(" + pid + ")");
             assertThatThrownBy(first::get).hasMessageContaining("canceling statement");
@@ -122,7 +126,7 @@ final class ReserveRefillFaultIT {
             session.execute("RESET statement_timeout");
 
             Future<?> waiting = inBackground(() -> session.insert(1));
-            shop.server().awaitTrue("SELECT count(*) = 1 FROM pg_locks WHERE locktype = 'advisory'");
+            shop.server().awaitTrue(TURNS.formatted(1));
             shop.refuses("INSERT INTO orders DEFAULT VALUES", "NV001", "is empty");
             assertThatThrownBy(waiting::get).hasMessageContaining("no Nextval node has answered");
             node.resume();
@@ -137,7 +141,8 @@ final class ReserveRefillFaultIT {
         Deployment deployment = deployments.start(Version.OLDEST, directory, 1);
         Database shop = deployment.shop(deployment.startServer(""), "shop");
         deployment.onCluster("CREATE SEQUENCE line_ids");
-        shop.execute("CREATE TABLE lines (id int); CALL id_reserve.take_over('lines', 'id', 'line_ids')");
+        shop.execute(
+                "CREATE TABLE lines (id int); CALL id_reserve.take_over('lines', 'id', 'line_ids')");
         shop.execute("INSERT INTO lines SELECT FROM generate_series(1, 999)");
         deployment.onCluster("DROP SEQUENCE order_ids");
 

@@ -49,13 +49,20 @@ final class Server {
                 AS_OWNER + "sh -ec 'PATH=$PROGRAMS:$PATH; eval \"$COMMAND\"'",
                 directory,
                 Map.of(
-                        "COMMAND", command,
-                        "PROGRAMS", programs.toString(),
-                        "HOME", directory.toString(),
-                        "PGDATA", name,
-                        "PGHOST", "127.0.0.1",
-                        "PGPORT", Integer.toString(port),
-                        "PGUSER", "postgres"));
+                        "COMMAND",
+                        command,
+                        "PROGRAMS",
+                        programs.toString(),
+                        "HOME",
+                        directory.toString(),
+                        "PGDATA",
+                        name,
+                        "PGHOST",
+                        "127.0.0.1",
+                        "PGPORT",
+                        Integer.toString(port),
+                        "PGUSER",
+                        "postgres"));
     }
 
     /** Returns the output of a command that must succeed. */
@@ -78,8 +85,8 @@ final class Server {
     }
 
     /**
-     * Kills the WAL writer, and waits for the recovery. The postmaster survives, so its
-     * start time stays the same.
+     * Kills the WAL writer, and waits for the recovery. The postmaster survives, so its start time
+     * stays the same.
      */
     void crash(long writer) throws IOException, InterruptedException {
         run("kill -KILL " + writer);

@@ -34,8 +34,7 @@ enum Step {
         Server server = shop.server();
         List<Long> ids = new ArrayList<>();
         switch (this) {
-            case ROLLBACK, REPEATABLE_READ, CRASH ->
-                    ids.addAll(withoutCommit(shop, rows));
+            case ROLLBACK, REPEATABLE_READ, CRASH -> ids.addAll(withoutCommit(shop, rows));
             case REFILL -> {
                 ids.addAll(shop.insert(Math.min(shop.idsLeft(), 1000) + rows));
                 shop.refill();
@@ -91,7 +90,8 @@ enum Step {
     }
 
     /** The WAL writer is stopped, so that the crash loses the progress of the tickets. */
-    private static List<Long> lostInACrash(Server server, Session session, int rows) throws Exception {
+    private static List<Long> lostInACrash(Server server, Session session, int rows)
+            throws Exception {
         long writer =
                 session.number("SELECT pid FROM pg_stat_activity WHERE backend_type = 'walwriter'");
         server.run("kill -STOP " + writer);

@@ -17,10 +17,14 @@ public final class CapsAdvice {
     public static Optional<String> of(List<String> sources, List<Outcome> outcomes) {
         boolean live =
                 sources.stream()
-                        .anyMatch(url -> url.startsWith("jdbc:") && !url.startsWith("jdbc:nextval:"));
+                        .anyMatch(
+                                url -> url.startsWith("jdbc:") && !url.startsWith("jdbc:nextval:"));
         return live
                         && outcomes.stream()
-                                .anyMatch(each -> !each.isColumn() && NEW_BOUNDARY.contains(each.kind()))
+                                .anyMatch(
+                                        each ->
+                                                !each.isColumn()
+                                                        && NEW_BOUNDARY.contains(each.kind()))
                 ? Optional.of(
                         "Action is needed if the databases are in use: without --caps, the import leaves their sequences uncapped. A database that uses up the margin then repeats the cluster's ids without an error. See docs/reference/import.md#caps.")
                 : Optional.empty();
