@@ -67,7 +67,7 @@ FROM id_reserve.nodes \gexec
 -- All sessions share these variables. They are sequences, so that they outlast a rollback.
 CREATE SEQUENCE IF NOT EXISTS id_reserve.preferred_node;
 CREATE SEQUENCE IF NOT EXISTS id_reserve.outage MINVALUE 0 MAXVALUE 1;
-CREATE SEQUENCE IF NOT EXISTS id_reserve.interrupted_pid MINVALUE 0;
+CREATE SEQUENCE IF NOT EXISTS id_reserve.interrupted_pid MINVALUE -2147483647; -- negated on receipt
 
 -- Runs a statement that connects to a node, or NULL to only wait for the turn. From PostgreSQL 16
 -- on, dblink ignores connect_timeout, and a login to a frozen node never ends. So only one session
@@ -86,6 +86,9 @@ BEGIN
   IF NOT pg_try_advisory_xact_lock(class::integer, node::integer) THEN
     EXECUTE holder INTO before USING class, node;
     PERFORM pg_advisory_xact_lock(class::integer, node::integer);
+    IF (SELECT abs(last_value) = before FROM id_reserve.interrupted_pid) THEN
+      RAISE lock_not_available; -- This login would be stuck too.
+    END IF;
   END IF;
   EXECUTE coalesce(statement, 'SELECT');
   RAISE SQLSTATE 'P0NV0'; -- The rollback releases the lock, and keeps the connection.
@@ -102,7 +105,7 @@ EXCEPTION
     END IF;
     RETURN false;
   WHEN query_canceled THEN
-    PERFORM setval('id_reserve.interrupted_pid', 0) FROM id_reserve.interrupted_pid
+    PERFORM setval('id_reserve.interrupted_pid', -last_value) FROM id_reserve.interrupted_pid
     WHERE last_value = pg_backend_pid();
     IF NOT FOUND THEN
       RAISE;

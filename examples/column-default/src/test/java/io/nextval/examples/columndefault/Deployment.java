@@ -1,5 +1,7 @@
 package io.nextval.examples.columndefault;
 
+import static org.awaitility.Awaitility.await;
+
 import io.nextval.testkit.Clusters;
 import io.nextval.testkit.Distribution;
 import io.nextval.testkit.FreePorts;
@@ -11,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -59,9 +62,10 @@ final class Deployment {
     }
 
     /** Draws through a node's PostgreSQL port, and so waits until the node has found the leader. */
-    void awaitDraw(int node, Server client) throws IOException, InterruptedException {
+    void awaitDraw(int node, Server client) {
         String command = "psql -X -p %d -U nextval -c \"SELECT nextval('order_ids')\" nextval";
-        client.run(command.formatted(ports.get(node)));
+        await().atMost(Duration.ofSeconds(60))
+                .untilAsserted(() -> client.run(command.formatted(ports.get(node))));
     }
 
     /** Returns psql's options with the hosts and ports of the nodes. */

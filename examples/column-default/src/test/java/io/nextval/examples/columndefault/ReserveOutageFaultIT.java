@@ -61,7 +61,9 @@ final class ReserveOutageFaultIT {
             cluster.killTogether(lost);
             List<Answer> during = new ArrayList<>(first.answers(first.sent(), OUTAGE));
             assertThat(first.answers(0, first.sent())).filteredOn(each -> !each.served()).isEmpty();
-            assertThat(second.answers(0, second.sent())).filteredOn(each -> !each.served()).isEmpty();
+            assertThat(second.answers(0, second.sent()))
+                    .filteredOn(each -> !each.served())
+                    .isEmpty();
             System.out.printf(
                     "%s without a quorum: each shard served %d requests, the slowest in %s%n",
                     OUTAGE,
