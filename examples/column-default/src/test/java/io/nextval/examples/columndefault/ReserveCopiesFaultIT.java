@@ -45,7 +45,6 @@ final class ReserveCopiesFaultIT {
 
     /** Each bug removes from the SQL file the guards that one step needs. */
     static Stream<Arguments> bugs() {
-        String restore = "WHERE log_cnt > 0";
         return Stream.of(
                 arguments(
                         Step.COPY_OF_FILES,
@@ -53,8 +52,8 @@ final class ReserveCopiesFaultIT {
                 arguments(
                         Step.TEMPLATE,
                         List.of("AND b.tickets_file = pg_relation_filepath\\(b.tickets\\)")),
-                arguments(Step.DATA_OVER_ORIGINAL, List.of(restore)),
-                arguments(Step.CRASH, List.of(restore, "UNLOGGED(?= TABLE)")));
+                arguments(Step.DATA_OVER_ORIGINAL, List.of("WHERE log_cnt > 0")),
+                arguments(Step.CRASH, List.of("AND b.generation = .*> 0\\)", "UNLOGGED(?= TABLE)")));
     }
 
     @ParameterizedTest
