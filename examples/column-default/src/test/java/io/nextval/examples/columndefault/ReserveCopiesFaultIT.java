@@ -53,7 +53,8 @@ final class ReserveCopiesFaultIT {
                         Step.TEMPLATE,
                         List.of("AND b.tickets_file = pg_relation_filepath\\(b.tickets\\)")),
                 arguments(Step.DATA_OVER_ORIGINAL, List.of("WHERE log_cnt > 0")),
-                arguments(Step.CRASH, List.of("AND b.generation = .*> 0\\)", "UNLOGGED(?= TABLE)")));
+                arguments(
+                        Step.CRASH, List.of("AND b.generation = .*> 0\\)", "UNLOGGED(?= TABLE)")));
     }
 
     @ParameterizedTest
