@@ -1,7 +1,10 @@
 package io.nextval.client;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -15,8 +18,9 @@ import java.util.concurrent.TimeUnit;
  * sequences have. Then only the three threads that have waited longest go on.
  *
  * <p>A sequence that is down may be back, and a draw has to find that out. So any other thread gets
- * a trial of one second. While a trial has just failed, only a thread that waits alone for its
- * sequence gets one, because trials hold database connections too.
+ * a trial of one second. Trials hold database connections too, so while one has just failed, only
+ * two run at a time. One of them is for a sequence that is down only because all are, and so may
+ * have a healthy group.
  */
 final class WaitLimit<W extends WaitLimit.Waiter> {
     /** Longer than a node's restart, and shorter than HikariCP's wait for a connection. */
@@ -44,17 +48,16 @@ final class WaitLimit<W extends WaitLimit.Waiter> {
         long sinceNanos;
         long waitedNanos;
 
-        /** Until this time, a failed trial counts as recent. */
-        long failedUntilNanos;
-
         Silence(long now) {
             sinceNanos = now;
-            failedUntilNanos = now;
         }
     }
 
     private final Set<W> waiters = new LinkedHashSet<>();
     private final Map<Object, Silence> silences = new HashMap<>();
+
+    /** When a wait for a sequence that is down last outlasted a trial; null after an answer. */
+    private @Nullable Long trialFailedNanos;
 
     /** Adds a waiter, and returns whether it may wait. */
     boolean add(W waiter, long now) {
@@ -79,6 +82,9 @@ final class WaitLimit<W extends WaitLimit.Waiter> {
     /** Ends the sequence's silence, and returns whether that had lasted too long. */
     boolean answered(Object sequence, long now) {
         boolean wasDown = isTooLong(sequence, now);
+        if (wasDown) {
+            trialFailedNanos = null;
+        }
         silences.remove(sequence);
         silences.remove(ALL);
         return wasDown;
@@ -88,26 +94,29 @@ final class WaitLimit<W extends WaitLimit.Waiter> {
     List<W> surplus(long now) {
         for (W waiter : waiters) {
             silence(ALL, now);
-            Silence silence = silence(waiter.sequence(), now);
-            if (now - waiter.blockedNanos() >= TRIAL_NANOS) {
-                silence.failedUntilNanos = now + 2 * TRIAL_NANOS;
+            silence(waiter.sequence(), now);
+            if (hasHadTrial(waiter, now) && isDown(waiter.sequence(), now)) {
+                trialFailedNanos = now;
             }
         }
         silences.values().removeIf(each -> now - each.waitedNanos > SILENCE_NANOS);
 
         List<W> surplus = new ArrayList<>();
-        Map<Object, W> oldest = new HashMap<>();
+        Set<Object> awaited = new HashSet<>();
+        Set<Boolean> trials = new HashSet<>();
         int places = THREADS_MAX;
         for (W waiter : waiters) {
             if (!isDown(waiter.sequence(), now)) {
                 continue;
             }
             int threads = waiter.threads();
-            boolean alone = oldest.putIfAbsent(waiter.sequence(), waiter) == null && threads == 1;
+            boolean alone = awaited.add(waiter.sequence()) && threads == 1;
             if (threads <= places) {
                 places -= threads;
-            } else if (now - waiter.blockedNanos() >= TRIAL_NANOS
-                    || (!alone && hasJustFailed(waiter.sequence(), now))) {
+            } else if (hasHadTrial(waiter, now)) {
+                surplus.add(waiter);
+            } else if (hasTrialJustFailed(now)
+                    && !(alone && trials.add(isTooLong(waiter.sequence(), now)))) {
                 surplus.add(waiter);
             }
         }
@@ -117,7 +126,7 @@ final class WaitLimit<W extends WaitLimit.Waiter> {
     /** Returns whether one more thread may queue at a lock that a waiter for the sequence holds. */
     boolean admitsAnother(Object sequence, long now) {
         return !isDown(sequence, now)
-                || !hasJustFailed(sequence, now)
+                || !hasTrialJustFailed(now)
                 || waiters.stream().noneMatch(each -> each.sequence().equals(sequence))
                 || threadsInOutage(now) < THREADS_MAX;
     }
@@ -150,8 +159,11 @@ final class WaitLimit<W extends WaitLimit.Waiter> {
         return silence != null && now - silence.sinceNanos >= SILENCE_NANOS;
     }
 
-    private boolean hasJustFailed(Object sequence, long now) {
-        Silence silence = silences.get(sequence);
-        return silence != null && silence.failedUntilNanos - now > 0;
+    private static boolean hasHadTrial(Waiter waiter, long now) {
+        return now - waiter.blockedNanos() >= TRIAL_NANOS;
+    }
+
+    private boolean hasTrialJustFailed(long now) {
+        return trialFailedNanos != null && now - trialFailedNanos < 2 * TRIAL_NANOS;
     }
 }

@@ -9,6 +9,7 @@ import io.nextval.jdbc.metadata.NextvalDatabaseMetaData;
 import io.nextval.jdbc.values.Errors;
 import io.nextval.routing.Routing;
 import io.nextval.routing.url.ClusterDriver;
+import io.nextval.routing.url.GlobalName;
 
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +52,14 @@ public final class NextvalDriver implements Driver {
                     NextvalConnection opened = connection(parsed, lightLease(parsed, loginSeconds));
                     opened.session().database(opened.client().database(database, owner));
                     return opened;
+                }
+
+                @Override
+                public boolean hasReservedValue(Connection cluster, GlobalName sequence)
+                        throws SQLException {
+                    NextvalConnection own = (NextvalConnection) cluster;
+                    return own.session()
+                            .hasReservedValue(own.client(), sequence.schema(), sequence.name());
                 }
 
                 @Override

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -57,15 +59,27 @@ final class WaitLimitTest {
     void aFurtherSequenceGetsOnlyATrialWhileNoneAnswers() {
         arrive("orders", 3);
         pass(200);
-        assertThat(arrive("visits", 5)).hasSize(5);
+        assertThat(arrive("visits", 5)).hasSize(1);
         pass(10);
         assertThat(waiting).hasSize(3);
+    }
 
-        for (int i = 0; i < 100; i++) {
-            arrive("visits", 2);
-            assertThat(waiting).hasSize(4);
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void manySequencesShareTwoTrials(boolean othersAnswer) {
+        for (int tick = 0; tick < 600; tick++) {
+            for (int sequence = 0; sequence < 30; sequence++) {
+                arrive("lost " + sequence, 1);
+            }
+            if (othersAnswer) {
+                limit.answered("healthy", now);
+            }
             pass(1);
+            if (tick > 200) {
+                assertThat(waiting).hasSizeBetween(3, 5);
+            }
         }
+        assertThat(arrive("healthy", 1)).hasSize(1);
     }
 
     @Test

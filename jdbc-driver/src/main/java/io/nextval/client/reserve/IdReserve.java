@@ -67,6 +67,10 @@ public final class IdReserve {
     private long restores = Restores.OF_THE_JVM.count();
     private int changes;
     private String failure = "another thread is drawing";
+
+    /** Whether an active reserve has failed to refill, and no draw has succeeded since. */
+    private boolean cannotRefill;
+
     private volatile boolean retired;
 
     /** The most values to hold; 0 if the sequence gets no reserve. Written under the lock. */
@@ -313,6 +317,7 @@ public final class IdReserve {
             long now = System.nanoTime();
             refilledNanos = now;
             group.log().answered(now);
+            cannotRefill = false;
             if (running.generation() == generation) {
                 if (!stock.isContinuedBy(run)) {
                     discardLocked("it was replaced, altered or moved back");
@@ -337,12 +342,17 @@ public final class IdReserve {
         try {
             long now = System.nanoTime();
             failure = String.valueOf(e.getMessage());
+            cannotRefill |= isActive();
             if (sequence.cluster().wasReplacedSince(running.begunNanos())) {
                 discardLocked("another cluster answers at its address");
             } else if (e.sqlState().matches("42P01|3F000|42501")) {
                 discardLocked(failure);
+                cannotRefill &= e.sqlState().equals("42501"); // a dropped sequence needs no reserve
             }
             if (!ClientException.isNoAnswer(e.sqlState())) {
+                if (isActive() && !isRetired()) {
+                    group.log().refused(e.sqlState(), failure, level(now));
+                }
                 forgetFacts(); // which ends the refills until the next periodic read of the catalog
                 needsFacts = false;
             } else if (!cancelled) {
@@ -455,11 +465,16 @@ public final class IdReserve {
         }
     }
 
-    /** Returns how long the values last at the recent rate; infinity if none was used. */
+    /** Returns how long the values last at the recent rate; infinity if none are needed. */
     double seconds() {
         lock.lock();
         try {
-            return stock.seconds(System.nanoTime());
+            if (cannotRefill && stock.size() == 0) {
+                return 0;
+            }
+            return isActive() || cannotRefill
+                    ? stock.seconds(System.nanoTime())
+                    : Double.POSITIVE_INFINITY;
         } finally {
             lock.unlock();
         }

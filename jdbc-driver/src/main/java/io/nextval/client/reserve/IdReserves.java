@@ -89,6 +89,12 @@ public final class IdReserves {
         return known == null ? 0 : known.reserve().reservedIncrement();
     }
 
+    /** Returns whether the URL's reserve of a sequence can give a value without the cluster. */
+    public static boolean hasNamedValue(
+            Client client, String schema, String name, ReserveSettings settings) {
+        return reservedIncrement(client, schema, name, NAMED, settings) > 0;
+    }
+
     static boolean isActive(Key key) {
         Entry known = ALL.get(key);
         return known != null && known.reserve().isActive();
@@ -142,7 +148,7 @@ public final class IdReserves {
     public static double shortestSeconds() {
         return ALL.values().stream()
                 .map(Entry::reserve)
-                .filter(reserve -> reserve.isActive() && !reserve.isRetired())
+                .filter(reserve -> !reserve.isRetired())
                 .mapToDouble(IdReserve::seconds)
                 .filter(Double::isFinite)
                 .min()

@@ -21,6 +21,7 @@ final class OutageLog {
     private static final int LOW_MAX = 3;
 
     private final Set<Object> low = new HashSet<>();
+    private final Set<String> refusals = new HashSet<>();
     private volatile boolean failing;
     private volatile boolean reported;
     private long sinceNanos;
@@ -42,6 +43,16 @@ final class OutageLog {
             write(
                     Level.WARNING,
                     "the Nextval cluster is unavailable, and %s. The last error: %s"
+                            .formatted(level, reason));
+        }
+    }
+
+    /** Logs the first refusal of a refill with each SQLSTATE. */
+    synchronized void refused(String sqlState, String reason, String level) {
+        if (refusals.add(sqlState)) {
+            write(
+                    Level.WARNING,
+                    "the Nextval cluster refuses a refill, and %s. The error: %s"
                             .formatted(level, reason));
         }
     }

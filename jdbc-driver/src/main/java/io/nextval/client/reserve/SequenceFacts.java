@@ -38,7 +38,7 @@ record SequenceFacts(boolean plain, long epoch, long increment, long end) {
     private static final long SHARES_MIN = 100;
 
     /** How many sequences one query reads at most. */
-    static final int BATCH = 50;
+    static final int BATCH = 20;
 
     /** Returns the most values that a reserve may hold while the sequence is at this position. */
     long valuesMax(long distanceMax, long position) {
@@ -91,16 +91,14 @@ record SequenceFacts(boolean plain, long epoch, long increment, long end) {
             Deadline deadline,
             Map<List<Object>, Map<String, Object>> rows)
             throws ClientException {
-        int names = sequences.size() == 1 ? 1 : BATCH; // so that only two texts are compiled
         List<@Nullable Object> parameters = new ArrayList<>();
-        for (int i = 0; i < names; i++) {
-            SequenceHandle sequence = sequences.get(i % sequences.size());
+        for (SequenceHandle sequence : sequences) {
             parameters.add(sequence.schema());
             parameters.add(sequence.name());
         }
-        String condition =
-                String.join(" OR ", Collections.nCopies(names, "(\"schema\" = ? AND name = ?)"));
-        String sql = "SELECT * FROM nextval." + view + " WHERE " + condition;
+        // A node looks each name up in its group. For OR or IN, it would read all sequences.
+        String lookup = "SELECT * FROM nextval." + view + " WHERE \"schema\" = ? AND name = ?";
+        String sql = String.join(" UNION ALL ", Collections.nCopies(sequences.size(), lookup));
         PreparedProgram query = client.compile("public", sql, List.of(), deadline);
         Result result = client.execute(query, parameters, deadline);
         for (List<@Nullable Object> row : result.rows()) {

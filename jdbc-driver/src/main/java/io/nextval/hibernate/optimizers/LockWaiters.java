@@ -5,6 +5,7 @@ import io.nextval.client.IdWait;
 
 import org.jspecify.annotations.Nullable;
 
+import java.sql.SQLException;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -12,6 +13,8 @@ import java.util.concurrent.atomic.AtomicInteger;
  * database connections too, and cannot be released while they wait there. Thread-safe.
  */
 final class LockWaiters {
+    private static final String CANCELLED = "57014";
+
     private record Failure(Object sequence, ClientException error) {}
 
     private final AtomicInteger count = new AtomicInteger();
@@ -32,6 +35,13 @@ final class LockWaiters {
             IdWait.admit(sequence);
             return new Waiter();
         }
+    }
+
+    /** The timeout of one statement or transaction says nothing about the other threads. */
+    private static boolean isOwnTimeout(@Nullable Throwable error) {
+        return error != null
+                && ((error instanceof SQLException sql && CANCELLED.equals(sql.getSQLState()))
+                        || isOwnTimeout(error.getCause()));
     }
 
     /** One thread's request for an id. */
@@ -62,7 +72,7 @@ final class LockWaiters {
                 return IdWait.run(sequence, count::get, draw);
             } catch (RuntimeException e) {
                 ClientException error = ClientException.unanswered(e);
-                if (error != null && !IdWait.isRefusal(error)) {
+                if (error != null && !IdWait.isRefusal(error) && !isOwnTimeout(e)) {
                     failure = new Failure(sequence, error);
                 }
                 throw e;

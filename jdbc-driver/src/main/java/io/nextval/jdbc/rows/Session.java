@@ -93,6 +93,11 @@ public final class Session {
                 : 0;
     }
 
+    /** See {@link IdReserves#hasNamedValue}. */
+    public boolean hasReservedValue(Client client, String schema, String name) {
+        return IdReserves.hasNamedValue(client, schema, name, reserve);
+    }
+
     /** Draws {@code count} values, all or none. A single one may come from a reserve. */
     public Granted draw(Client client, SequenceHandle sequence, long count, Deadline deadline)
             throws ClientException {

@@ -95,20 +95,31 @@ public final class ClusterSession {
         }
     }
 
-    /** Draws {@code count} numbers, in one round trip per 100,000. */
+    /**
+     * Draws {@code count} numbers, in one round trip per 100,000. A reserve gives them one by one,
+     * because the statement for several may have to be compiled during an outage.
+     */
     long[] next(GlobalName sequence, int count, Interruptible by) throws SQLException {
         String one = "SELECT nextval(" + sequence.literal() + ')';
-        return drawing(one, () -> next(one, count, by));
+        return drawing(
+                one,
+                () ->
+                        next(
+                                one,
+                                count,
+                                count == 1 || driver.hasReservedValue(open(), sequence),
+                                by));
     }
 
-    private long[] next(String one, int count, Interruptible by) throws SQLException {
+    private long[] next(String one, int count, boolean oneByOne, Interruptible by)
+            throws SQLException {
         long[] numbers = new long[count];
         int done = 0;
         while (done < count) {
             int piece = Math.min(count - done, DRAWN_MAX);
-            String sql = count == 1 ? one : one + " FROM generate_series(1, ?)";
+            String sql = oneByOne ? one : one + " FROM generate_series(1, ?)";
             try (PreparedStatement statement = by.started(open().prepareStatement(sql))) {
-                if (count > 1) {
+                if (!oneByOne) {
                     statement.setInt(1, piece);
                 }
                 try (ResultSet rows = statement.executeQuery()) {

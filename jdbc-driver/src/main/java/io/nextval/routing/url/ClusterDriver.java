@@ -16,6 +16,9 @@ public interface ClusterDriver {
     Connection connect(String url, Properties info, String database, boolean owner)
             throws SQLException;
 
+    /** Returns whether a connection of {@link #connect} has a value of the sequence in reserve. */
+    boolean hasReservedValue(Connection cluster, GlobalName sequence) throws SQLException;
+
     /**
      * Returns all connection properties.
      *

@@ -116,6 +116,33 @@ final class OutageIT {
         await().atMost(PATIENCE).until(() -> requests.stream().allMatch(CompletableFuture::isDone));
     }
 
+    @Test
+    @Tag("nightly")
+    void theTimeoutOfOneTransactionFailsNoOtherInsert() throws SQLException {
+        Instance instance = withoutIdsLeft(Way.WRAPPING_URL, "reserveTime=0");
+        CompletableFuture<Void> impatient =
+                CompletableFuture.runAsync(
+                        () ->
+                                instance.factory()
+                                        .inSession(
+                                                session -> {
+                                                    session.getTransaction().setTimeout(3);
+                                                    session.beginTransaction();
+                                                    try {
+                                                        session.persist(new LocalRow());
+                                                    } finally {
+                                                        session.getTransaction().rollback();
+                                                    }
+                                                }),
+                        threads);
+        await().during(Duration.ofSeconds(1)).atMost(PATIENCE).until(() -> !impatient.isDone());
+        List<CompletableFuture<List<Long>>> others = inserts(instance, 7);
+        await().atMost(PATIENCE).until(impatient::isCompletedExceptionally);
+
+        ids.relay().mode(Mode.PASS);
+        others.forEach(CompletableFuture::join);
+    }
+
     /** Hibernate takes its connection at the draw, under the optimizer's lock. */
     @Test
     @Tag("nightly")

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.nextval.client.reserve.IdReserves;
 import io.nextval.testkit.ClientRelay;
 import io.nextval.testkit.Sql;
 
@@ -23,6 +24,8 @@ import java.sql.SQLSyntaxErrorException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.logging.Logger;
 
 /** Programs without Hibernate, whose URL asks for a reserve of the sequence {@code ids}. */
 @Timeout(60)
@@ -84,6 +87,47 @@ final class ReserveSequencesIT {
                 insertThree(insert);
             }
             assertThat(Numbers.of(connection, "SELECT count(*) FROM orders")).containsExactly(6L);
+        }
+    }
+
+    @Test
+    void theFirstBatchIsServedDuringAnOutage() throws SQLException {
+        try (Connection connection = wrapped(";nextval.reserveSequences=ids")) {
+            Numbers.run(connection, "CREATE TABLE orders (id bigint PRIMARY KEY)");
+            try (PreparedStatement insert =
+                    connection.prepareStatement("INSERT INTO orders VALUES (NEXT VALUE FOR ids)")) {
+                insert.executeUpdate();
+                fill(connection, "SELECT NEXT VALUE FOR ids");
+
+                relay.mode(ClientRelay.Mode.CUT);
+                insertThree(insert);
+            }
+            assertThat(Numbers.of(connection, "SELECT count(*) FROM orders")).containsExactly(4L);
+        }
+    }
+
+    @Test
+    void aRefusedRefillIsLoggedAndKeepsTheMeterAtZero() throws SQLException {
+        List<String> lines = new CopyOnWriteArrayList<>();
+        Logger logger = Logger.getLogger("io.nextval.reserve");
+        logger.setFilter(line -> lines.add(line.getMessage()));
+        try (Connection connection = direct()) {
+            fill(connection, TEN);
+            long last = Numbers.of(operator, "SELECT nextval('ids')").get(0);
+            Numbers.run(operator, "ALTER SEQUENCE ids MAXVALUE " + (last + 200));
+
+            assertThatThrownBy(
+                            () -> {
+                                for (long i = 0; i < 2 * last; i++) {
+                                    Numbers.of(connection, ONE);
+                                }
+                            })
+                    .hasFieldOrPropertyWithValue("SQLState", "2200H");
+
+            assertThat(lines).filteredOn(line -> line.contains("refuses a refill")).hasSize(1);
+            assertThat(IdReserves.shortestSeconds()).isZero();
+        } finally {
+            logger.setFilter(null);
         }
     }
 
