@@ -8,12 +8,10 @@ import org.hibernate.SessionFactory;
 import org.hibernate.SessionFactoryObserver;
 import org.hibernate.engine.jdbc.connections.spi.JdbcConnectionAccess;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
-import org.hibernate.generator.Generator;
 import org.hibernate.id.IdentityGenerator;
 import org.hibernate.id.IncrementGenerator;
 import org.hibernate.id.enhanced.SequenceStyleGenerator;
 import org.hibernate.id.enhanced.TableGenerator;
-import org.jspecify.annotations.Nullable;
 
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -53,7 +51,8 @@ public final class LocalIds implements SessionFactoryObserver {
         factory.getMappingMetamodel()
                 .forEachEntityDescriptor(
                         entity -> {
-                            if (isLocal(entity.getGenerator())) {
+                            if (SequenceGenerators.withDelegates(entity.getGenerator()).stream()
+                                    .anyMatch(LocalIds::isLocal)) {
                                 entities.add(entity.getRootEntityName());
                             }
                         });
@@ -61,7 +60,7 @@ public final class LocalIds implements SessionFactoryObserver {
     }
 
     /** On a database without sequences, such as MySQL, Hibernate emulates one with a table. */
-    private static boolean isLocal(@Nullable Generator generator) {
+    private static boolean isLocal(Object generator) {
         return generator instanceof IdentityGenerator
                 || generator instanceof TableGenerator
                 || generator instanceof IncrementGenerator

@@ -75,6 +75,13 @@ final class SequenceGenerators {
                         || isRevision(type.getSuperclass()));
     }
 
+    /** Returns a generator, and those to which it delegates, as for the parts of an id. */
+    static Set<Object> withDelegates(@Nullable Generator generator) {
+        SequenceGenerators search = new SequenceGenerators();
+        search.visit(generator);
+        return search.seen;
+    }
+
     /** Describes an optimizer; returns null for a class of the application's own. */
     static @Nullable IdOptimizer describe(Optimizer optimizer) {
         Kind kind = KINDS.get(optimizer.getClass());

@@ -10,6 +10,7 @@ import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.GeneratedValue;
 import jakarta.persistence.GenerationType;
 import jakarta.persistence.Id;
+import jakarta.persistence.IdClass;
 import jakarta.persistence.Persistence;
 import jakarta.persistence.SequenceGenerator;
 
@@ -29,6 +30,7 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -63,6 +65,33 @@ final class LocalIdsIT {
         @Id
         @GeneratedValue(strategy = GenerationType.TABLE)
         @Nullable Long id;
+    }
+
+    public static class Pair {
+        @Nullable Long id;
+        int region;
+
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Pair pair
+                    && Objects.equals(id, pair.id)
+                    && region == pair.region;
+        }
+
+        @Override
+        public int hashCode() {
+            return Objects.hash(id, region);
+        }
+    }
+
+    @Entity(name = "PartByTable")
+    @IdClass(Pair.class)
+    public static class PartByTable {
+        @Id
+        @GeneratedValue(strategy = GenerationType.TABLE)
+        @Nullable Long id;
+
+        @Id int region;
     }
 
     @Entity(name = "ByDefault")
@@ -110,7 +139,7 @@ final class LocalIdsIT {
     }
 
     @ParameterizedTest
-    @ValueSource(classes = {ByIdentity.class, ByTable.class})
+    @ValueSource(classes = {ByIdentity.class, ByTable.class, PartByTable.class})
     void hibernateWarnsOnceEvenIfNoEntityHasASequence(Class<?> entity) throws Exception {
         storeWithHibernate(wrappingUrl(), entity);
 

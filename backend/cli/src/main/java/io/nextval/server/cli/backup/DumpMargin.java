@@ -32,19 +32,18 @@ public record DumpMargin(long values, Kind kind) {
     }
 
     /**
-     * Reads a first line. An earlier release shows a choice only by a number other than its
-     * default. A greater one was a lower limit, which scheduled backups had too. So a script runs
-     * with that margin, but a restore or an import still raises it.
+     * Reads a first line. In an earlier release, only 0 shows the wish for an exact copy. Any other
+     * number may be the lower limit of a scheduled backup, so a script runs with that margin and
+     * warns, and a restore or an import raises it.
      */
     static DumpMargin of(long values, String line) {
-        if (line.contains(Kind.CHOSEN.words)) {
-            return chosen(values);
-        } else if (line.contains(Kind.DEFAULT.words) || values > MarginRule.VALUES_MIN) {
+        if (line.contains(Kind.DEFAULT.words)) {
             return new DumpMargin(values, Kind.DEFAULT);
+        } else if (line.contains(Kind.CHOSEN.words) || values == 0) {
+            return chosen(values);
         }
-        return values < MarginRule.VALUES_MIN
-                ? chosen(values)
-                : new DumpMargin(values, Kind.INCOMPLETE);
+        return new DumpMargin(
+                values, values == MarginRule.VALUES_MIN ? Kind.INCOMPLETE : Kind.DEFAULT);
     }
 
     public boolean isChosen() {

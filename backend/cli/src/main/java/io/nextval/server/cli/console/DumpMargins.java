@@ -115,7 +115,7 @@ final class DumpMargins {
             return "";
         }
         return creations.isEmpty()
-                ? "WARNING:  at their rates, some sequences may have used up the margin of this dump since it was taken. Before clients resume, run nextval restore with it, which skips this many values: "
+                ? "WARNING:  the margin of this dump may not cover the ids that were issued after it. If there were any, and before clients resume, run nextval restore with it, which skips this many values: "
                         + margins
                 : "NOTICE:  " + DumpMarks.ADDED_MARGIN + " Skipped values: " + margins;
     }

@@ -20,25 +20,33 @@ import java.util.stream.Stream;
 /** The id file that names the columns which an import has found. One thread. */
 final class IdFileText {
     /** The columns of each sequence, by its name in the cluster. */
-    private record Section(SourceDatabase database, Map<String, List<IdColumn>> columns) {}
+    private record Section(
+            SourceDatabase database,
+            Map<String, List<IdColumn>> columns,
+            Map<String, List<IdColumn>> guesses) {}
 
     private final List<Section> sections = new ArrayList<>();
 
     /** Adds the sequences of a database, except those with CYCLE, which an id file refuses. */
     void add(SourceDatabase database, Source source, List<Finding> findings) {
         Map<String, List<IdColumn>> columns = new LinkedHashMap<>();
+        Map<String, List<IdColumn>> guesses = new LinkedHashMap<>();
         for (Finding finding : findings) {
             if (!(finding instanceof SourceSequence sequence && sequence.cycle())) {
                 columns.put(finding.name(), source.filledColumns(finding.name()));
+                guesses.put(finding.name(), source.namesakeColumns(finding.name()));
             }
         }
-        sections.add(new Section(database, columns));
+        sections.add(new Section(database, columns, guesses));
     }
 
-    /** Returns the file for sequences in this schema. What is incomplete is a comment. */
+    /**
+     * Returns the file for sequences in this schema. What is incomplete or a guess is a comment.
+     */
     List<String> lines(String schema) {
         List<String> lines = new ArrayList<>();
-        lines.add("# Written by nextval import. Add the columns and URL properties that it lacks.");
+        lines.add(
+                "# Written by nextval import. Check and complete the lines that are comments, and add the URL properties.");
         for (Section section : sections) {
             boolean hasColumns = !section.columns().values().stream().allMatch(List::isEmpty);
             lines.add("");
@@ -49,7 +57,15 @@ final class IdFileText {
                                 String mark = columns.isEmpty() ? "# " : "";
                                 String sequence = new QualifiedName(schema, name).toSql();
                                 lines.add(mark + "sequence = " + sequence);
-                                lines.add(mark + "columns = " + names(columns));
+                                lines.add(
+                                        mark
+                                                + "columns = "
+                                                + names(
+                                                        columns.isEmpty()
+                                                                ? section.guesses()
+                                                                        .getOrDefault(
+                                                                                name, List.of())
+                                                                : columns));
                             });
         }
         return lines.stream().map(PlainText::oneLine).toList();
@@ -64,6 +80,8 @@ final class IdFileText {
         Path passwordFile = database.passwordFile();
         if (passwordFile != null) {
             lines.add("database-password-file = " + passwordFile.toAbsolutePath());
+        } else {
+            lines.add("# database-password-file =");
         }
         return lines;
     }

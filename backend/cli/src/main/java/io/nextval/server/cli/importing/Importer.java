@@ -208,10 +208,11 @@ public final class Importer {
         if (options.liftCaps() && isCapped(sequence, place)) {
             return lift(sequence, target, place);
         } else if (options.liftCaps() && isLimited(sequence, place)) {
-            return moveOn(sequence, target, place)
+            // A further margin would use up the values that are left below a cap.
+            return moveOn(sequence, sequence.next(), place)
                     .with(
-                            "it keeps its MAXVALUE %d, because no counter is above that, as it would be after the file of --caps has run"
-                                    .formatted(place.maximum()));
+                            "it keeps its MAXVALUE %d, because no counter is above that, as it would be after the file of --caps has run. Action is needed unless that limit is your own: raise it with ALTER SEQUENCE to MAXVALUE %d"
+                                    .formatted(place.maximum(), maximum(sequence)));
         }
         if (!sequence.cycle()
                 && sequence.isPast(place.next())

@@ -136,7 +136,7 @@ final class PostgresCatalog implements SourceCatalog {
                     row -> {
                         if (range(row).contains(next)) {
                             ranges.add(range(row));
-                            reader.note(column(row));
+                            reader.noteNamesake(column(row));
                         }
                     },
                     schema,

@@ -132,7 +132,12 @@ public final class Source {
         return lastReader == null ? null : lastReader.ids(name);
     }
 
-    /** The columns that a sequence fills, or seems to fill because it has their table's name. */
+    /** The columns that a sequence only seems to fill, because it has their table's name. */
+    public List<IdColumn> namesakeColumns(String name) {
+        return lastReader == null ? List.of() : lastReader.namesakeColumns(name);
+    }
+
+    /** The columns that a sequence fills. */
     public List<IdColumn> filledColumns(String name) {
         return lastReader == null ? List.of() : lastReader.filledColumns(name);
     }

@@ -33,8 +33,11 @@ public final class SourceReader {
     /** The columns that were compared with each sequence, by its name in the cluster. */
     private final Map<String, List<IdColumn>> columns = new HashMap<>();
 
-    /** The columns that each sequence fills or seems to fill, by its name in the cluster. */
+    /** The columns that each sequence fills, by its name in the cluster. */
     private final Map<String, List<IdColumn>> filled = new HashMap<>();
+
+    /** The keys of the tables whose names the sequences have, by the same names. */
+    private final Map<String, List<IdColumn>> namesakes = new HashMap<>();
 
     /** The quoted schema and name of each PostgreSQL sequence, by its name in the cluster. */
     private final Map<String, String> sqlNames = new HashMap<>();
@@ -94,6 +97,14 @@ public final class SourceReader {
     /** Notes a column of the sequence that is being read. */
     void note(IdColumn column) {
         filled.computeIfAbsent(current, name -> new ArrayList<>()).add(column);
+    }
+
+    void noteNamesake(IdColumn column) {
+        namesakes.computeIfAbsent(current, name -> new ArrayList<>()).add(column);
+    }
+
+    List<IdColumn> namesakeColumns(String name) {
+        return namesakes.getOrDefault(name, List.of());
     }
 
     List<IdColumn> filledColumns(String name) {

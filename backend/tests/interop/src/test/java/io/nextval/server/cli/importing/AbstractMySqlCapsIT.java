@@ -142,7 +142,8 @@ abstract class AbstractMySqlCapsIT {
 
             assertThat(Sql.next(cluster, "bill_id_seq")).isEqualTo(old + 11);
             assertThat(again.exitCode()).isZero();
-            assertThat(again.line("bill_id_seq")).contains("keeps its MAXVALUE 2147483647");
+            assertThat(again.line("bill_id_seq"))
+                    .contains("keeps its MAXVALUE 2147483647", "Action is needed unless");
         }
     }
 

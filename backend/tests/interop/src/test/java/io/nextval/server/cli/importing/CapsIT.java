@@ -240,8 +240,12 @@ final class CapsIT {
             assertThat(run.exitCode()).as(run.out() + run.err()).isZero();
             assertThat(file)
                     .content()
-                    .contains("# sequence = public.unknown")
+                    .contains(
+                            "# sequence = public.unknown",
+                            "# sequence = public.pets_seq",
+                            "# database-password-file")
                     .doesNotContain("wheel", "hush");
+            Files.writeString(file, Files.readString(file).replaceAll("# (.*pets)", "$1"));
             Sql.run(
                     source,
                     "INSERT INTO \"Order # \"\"Lines\"\"\" VALUES (7000)",

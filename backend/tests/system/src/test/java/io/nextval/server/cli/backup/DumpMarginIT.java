@@ -133,7 +133,7 @@ final class DumpMarginIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"sql", "import", "restore"})
-    void anEarlierDumpKeepsAMarginThatIsNotTheDefault(String way) throws Exception {
+    void anEarlierDumpWithoutAMarginIsAnExactCopy(String way) throws Exception {
         load(way, asOfAnEarlierRelease(dump("--margin=0")));
 
         assertSkipped(0);
@@ -141,10 +141,19 @@ final class DumpMarginIT {
 
     /** It may be a scheduled backup with NEXTVAL_BACKUP_MARGIN. */
     @ParameterizedTest
-    @CsvSource({"sql, 5042", "import, 10000042", "restore, 10000042"})
-    void theGreaterMarginOfAnEarlierDumpIsExactOnlyInAScript(String way, long next)
+    @CsvSource({
+        "sql, 5000, 5042",
+        "sql, 100, 142",
+        "import, 5000, 10000042",
+        "import, 100, 10000042",
+        "restore, 5000, 10000042",
+        "restore, 100, 10000042"
+    })
+    void anotherMarginOfAnEarlierDumpIsExactOnlyInAScript(String way, long margin, long next)
             throws Exception {
-        load(way, asOfAnEarlierRelease(dump("--margin=5000")));
+        Run load = load(way, asOfAnEarlierRelease(dump("--margin=" + margin)));
+
+        assertThat(load.err().contains("may not cover the ids")).isEqualTo(way.equals("sql"));
 
         assertThat(Sql.next(fresh, "orders")).isEqualTo(next);
     }
