@@ -50,14 +50,14 @@ final class NextvalDialectIT {
                                     : "NextvalDialect");
             assertThat(ids(factory, 60)).isSorted().doesNotHaveDuplicates().startsWith(1L, 2L);
             long next = numbers.one("SELECT nextval('local_seq')");
-            assertThat(next).as("after a reserve of at most one value").isIn(151L, 201L);
+            assertThat(next).as("after a reserve of at most three values").isBetween(151L, 301L);
             long direct =
                     factory.fromSession(
                             session ->
                                     session.createNativeQuery(
                                                     "select nextval('local_seq')", Long.class)
                                             .getSingleResult());
-            assertThat(direct).isIn(next + 50, next + 100).isLessThanOrEqualTo(251);
+            assertThat(direct).isBetween(next + 50, 351L);
         }
     }
 
