@@ -26,7 +26,7 @@ public final class IdWait implements WaitLimit.Waiter {
     private static final Logger LOG = Logger.getLogger("io.nextval.reserve");
     private static final ThreadLocal<@Nullable IdWait> CURRENT = new ThreadLocal<>();
 
-    /** Guards the next three fields, and the deadline of each wait. */
+    /** Guards the next three fields, and the deadline and the group of each wait. */
     private static final ReentrantLock LOCK = new ReentrantLock();
 
     private static final WaitLimit<IdWait> LIMIT = new WaitLimit<>();
@@ -45,6 +45,7 @@ public final class IdWait implements WaitLimit.Waiter {
 
     private final Object sequence;
     private final IntSupplier queued;
+    private Object group;
 
     /** Null until the wait has blocked. */
     private @Nullable Deadline deadline;
@@ -56,6 +57,7 @@ public final class IdWait implements WaitLimit.Waiter {
     private IdWait(Object sequence, IntSupplier queued) {
         this.sequence = sequence;
         this.queued = queued;
+        this.group = sequence;
     }
 
     /**
@@ -105,6 +107,30 @@ public final class IdWait implements WaitLimit.Waiter {
         return current() != null;
     }
 
+    /**
+     * Tells the current wait who has to answer its next call; the one before has answered. All
+     * sequences of a {@linkplain #group group} share its silence.
+     */
+    public static void needs(@Nullable Object group) {
+        IdWait wait = current();
+        if (wait == null || group == null || group.equals(wait.group)) {
+            return;
+        }
+        if (wait.deadline == null) {
+            wait.group = group; // no other thread knows the wait yet
+            return;
+        }
+        LOCK.lock();
+        try {
+            if (!wait.refused && !wait.group.equals(wait.sequence)) {
+                LIMIT.answered(wait.group, System.nanoTime());
+            }
+            wait.group = group;
+        } finally {
+            LOCK.unlock();
+        }
+    }
+
     /** Leaves the current wait to {@code failFastAfter}, which the user has set. */
     public static void exempt() {
         IdWait wait = current();
@@ -119,8 +145,7 @@ public final class IdWait implements WaitLimit.Waiter {
         if (wait != null && !wait.exempt) {
             LOCK.lock();
             try {
-                LIMIT.silentSince(wait.sequence, nanos, System.nanoTime());
-                reviewSoon();
+                LIMIT.silentSince(wait, nanos, System.nanoTime());
             } finally {
                 LOCK.unlock();
             }
@@ -164,6 +189,7 @@ public final class IdWait implements WaitLimit.Waiter {
                 blockedNanos = now;
             }
             if (first && !exempt) {
+                warned = warned && !LIMIT.isIdle(now);
                 refused = !LIMIT.add(this, now);
                 reviewSoon();
             }
@@ -197,8 +223,8 @@ public final class IdWait implements WaitLimit.Waiter {
             long now = System.nanoTime();
             LIMIT.surplus(now).forEach(IdWait::refuse);
             warn = !warned && LIMIT.threadsInOutage(now) > 0;
-            warned = !LIMIT.isIdle() && (warned || warn);
-            if (!LIMIT.isIdle()) {
+            warned |= warn;
+            if (LIMIT.hasWaiters()) {
                 reviewSoon();
             }
         } finally {
@@ -217,12 +243,16 @@ public final class IdWait implements WaitLimit.Waiter {
         if (deadline == null) {
             return;
         }
-        boolean back;
+        boolean back = false;
         LOCK.lock();
         try {
             LIMIT.remove(this);
-            back = answered && !refused && LIMIT.answered(sequence, System.nanoTime()) && warned;
-            warned &= !back;
+            if (answered && !refused) {
+                long now = System.nanoTime();
+                boolean groupWasDown = LIMIT.answered(group, now);
+                back = (LIMIT.answered(sequence, now) || groupWasDown) && warned;
+                warned &= !back;
+            }
         } finally {
             LOCK.unlock();
         }
@@ -234,6 +264,11 @@ public final class IdWait implements WaitLimit.Waiter {
     @Override
     public Object sequence() {
         return sequence;
+    }
+
+    @Override
+    public Object group() {
+        return group;
     }
 
     @Override

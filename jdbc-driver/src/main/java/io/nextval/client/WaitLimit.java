@@ -14,13 +14,12 @@ import java.util.concurrent.TimeUnit;
 /**
  * Decides which threads may keep waiting for ids. It reads no clock. Not thread-safe.
  *
- * <p>All may wait until their sequence is <em>down</em>: it has been silent for 20 seconds, or all
- * sequences have. Then only the three threads that have waited longest go on.
+ * <p>All may wait until their sequence is <em>down</em>: it or its group has been silent for 20
+ * seconds. Then only the three threads that have waited longest go on.
  *
  * <p>A sequence that is down may be back, and a draw has to find that out. So any other thread gets
  * a trial of one second. Trials hold database connections too, so while one has just failed, only
- * two run at a time. One of them is for a sequence that is down only because all are, and so may
- * have a healthy group.
+ * two run at a time, in different groups.
  */
 final class WaitLimit<W extends WaitLimit.Waiter> {
     /** Longer than a node's restart, and shorter than HikariCP's wait for a connection. */
@@ -28,14 +27,15 @@ final class WaitLimit<W extends WaitLimit.Waiter> {
 
     static final int THREADS_MAX = 3;
     static final long TRIAL_NANOS = TimeUnit.SECONDS.toNanos(1);
-
-    /** The key of the silence that the answer for any sequence ends. */
-    private static final Object ALL = new Object();
+    private static final int TRIALS_MAX = 2;
 
     /** A thread that is blocked in a call to the cluster. */
     interface Waiter {
         /** Identifies the sequence, by {@code equals}. */
         Object sequence();
+
+        /** Identifies who has to answer: a Raft group, or any node of a cluster. */
+        Object group();
 
         long blockedNanos();
 
@@ -61,10 +61,10 @@ final class WaitLimit<W extends WaitLimit.Waiter> {
 
     /** Adds a waiter, and returns whether it may wait. */
     boolean add(W waiter, long now) {
+        forget(now);
         waiters.add(waiter);
-        silence(waiter.sequence(), now);
-        silence(ALL, now);
-        return !isDown(waiter.sequence(), now) || !surplus(now).contains(waiter);
+        waits(waiter, now, now);
+        return !isDown(waiter, now) || !surplus(now).contains(waiter);
     }
 
     void remove(W waiter) {
@@ -72,41 +72,36 @@ final class WaitLimit<W extends WaitLimit.Waiter> {
     }
 
     /** Notes that calls in the background have failed from this time until now. */
-    void silentSince(Object sequence, long sinceNanos, long now) {
-        Silence silence = silence(sequence, now);
-        if (sinceNanos - silence.sinceNanos < 0) {
-            silence.sinceNanos = sinceNanos;
-        }
+    void silentSince(W waiter, long sinceNanos, long now) {
+        forget(now);
+        waits(waiter, sinceNanos, now);
     }
 
-    /** Ends the sequence's silence, and returns whether that had lasted too long. */
-    boolean answered(Object sequence, long now) {
-        boolean wasDown = isTooLong(sequence, now);
+    /** Ends the silence of a sequence or a group, and returns whether that had lasted too long. */
+    boolean answered(Object key, long now) {
+        boolean wasDown = isTooLong(key, now);
         if (wasDown) {
             trialFailedNanos = null;
         }
-        silences.remove(sequence);
-        silences.remove(ALL);
+        silences.remove(key);
         return wasDown;
     }
 
-    /** Returns the waiters that must fail now. Call it several times a second until idle. */
+    /** Returns the waiters that must fail now. Call it several times a second while any wait. */
     List<W> surplus(long now) {
         for (W waiter : waiters) {
-            silence(ALL, now);
-            silence(waiter.sequence(), now);
-            if (hasHadTrial(waiter, now) && isDown(waiter.sequence(), now)) {
+            waits(waiter, now, now);
+            if (hasHadTrial(waiter, now) && isDown(waiter, now)) {
                 trialFailedNanos = now;
             }
         }
-        silences.values().removeIf(each -> now - each.waitedNanos > SILENCE_NANOS);
 
         List<W> surplus = new ArrayList<>();
         Set<Object> awaited = new HashSet<>();
-        Set<Boolean> trials = new HashSet<>();
+        Set<Object> trials = new HashSet<>();
         int places = THREADS_MAX;
         for (W waiter : waiters) {
-            if (!isDown(waiter.sequence(), now)) {
+            if (!isDown(waiter, now)) {
                 continue;
             }
             int threads = waiter.threads();
@@ -116,7 +111,7 @@ final class WaitLimit<W extends WaitLimit.Waiter> {
             } else if (hasHadTrial(waiter, now)) {
                 surplus.add(waiter);
             } else if (hasTrialJustFailed(now)
-                    && !(alone && trials.add(isTooLong(waiter.sequence(), now)))) {
+                    && !(alone && trials.size() < TRIALS_MAX && trials.add(waiter.group()))) {
                 surplus.add(waiter);
             }
         }
@@ -125,9 +120,9 @@ final class WaitLimit<W extends WaitLimit.Waiter> {
 
     /** Returns whether one more thread may queue at a lock that a waiter for the sequence holds. */
     boolean admitsAnother(Object sequence, long now) {
-        return !isDown(sequence, now)
-                || !hasTrialJustFailed(now)
-                || waiters.stream().noneMatch(each -> each.sequence().equals(sequence))
+        return !hasTrialJustFailed(now)
+                || waiters.stream()
+                        .noneMatch(each -> each.sequence().equals(sequence) && isDown(each, now))
                 || threadsInOutage(now) < THREADS_MAX;
     }
 
@@ -135,23 +130,37 @@ final class WaitLimit<W extends WaitLimit.Waiter> {
     int threadsInOutage(long now) {
         int threads = 0;
         for (W waiter : waiters) {
-            threads += isDown(waiter.sequence(), now) ? waiter.threads() : 0;
+            threads += isDown(waiter, now) ? waiter.threads() : 0;
         }
         return threads;
     }
 
-    boolean isIdle() {
+    boolean hasWaiters() {
+        return !waiters.isEmpty();
+    }
+
+    /** Returns whether no thread waits, and every silence has ended or is forgotten. */
+    boolean isIdle(long now) {
+        forget(now);
         return waiters.isEmpty() && silences.isEmpty();
     }
 
-    private Silence silence(Object key, long now) {
-        Silence silence = silences.computeIfAbsent(key, unseen -> new Silence(now));
-        silence.waitedNanos = now;
-        return silence;
+    private void forget(long now) {
+        silences.values().removeIf(each -> now - each.waitedNanos > SILENCE_NANOS);
     }
 
-    private boolean isDown(Object sequence, long now) {
-        return isTooLong(sequence, now) || isTooLong(ALL, now);
+    private void waits(W waiter, long sinceNanos, long now) {
+        for (Object key : List.of(waiter.sequence(), waiter.group())) {
+            Silence silence = silences.computeIfAbsent(key, unseen -> new Silence(now));
+            silence.waitedNanos = now;
+            if (sinceNanos - silence.sinceNanos < 0) {
+                silence.sinceNanos = sinceNanos;
+            }
+        }
+    }
+
+    private boolean isDown(W waiter, long now) {
+        return isTooLong(waiter.sequence(), now) || isTooLong(waiter.group(), now);
     }
 
     private boolean isTooLong(Object key, long now) {

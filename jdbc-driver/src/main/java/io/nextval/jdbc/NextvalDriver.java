@@ -55,11 +55,13 @@ public final class NextvalDriver implements Driver {
                 }
 
                 @Override
-                public boolean hasReservedValue(Connection cluster, GlobalName sequence)
-                        throws SQLException {
+                public boolean servesFromReserve(
+                        Connection cluster, GlobalName sequence, String sql) throws SQLException {
                     NextvalConnection own = (NextvalConnection) cluster;
-                    return own.session()
-                            .hasReservedValue(own.client(), sequence.schema(), sequence.name());
+                    return own.client().known(own.session().schema(), sql) != null
+                            && own.session()
+                                    .hasReservedValue(
+                                            own.client(), sequence.schema(), sequence.name());
                 }
 
                 @Override

@@ -17,7 +17,13 @@ final class WaitLimitTest {
     private static final long TICK = SECOND / 10;
 
     private record Waiter(int number, Object sequence, long blockedNanos, int threads)
-            implements WaitLimit.Waiter {}
+            implements WaitLimit.Waiter {
+        /** A sequence is named after its group, as in "lost 7". */
+        @Override
+        public Object group() {
+            return "group " + sequence.toString().replaceAll(" .*", "");
+        }
+    }
 
     private final WaitLimit<Waiter> limit = new WaitLimit<>();
     private final List<Waiter> waiting = new ArrayList<>();
@@ -37,7 +43,7 @@ final class WaitLimitTest {
     @Test
     void failedRefillsCountAsSilence() {
         now = 100 * SECOND;
-        limit.silentSince("orders", 85 * SECOND, now);
+        limit.silentSince(new Waiter(-1, "orders", now, 1), 85 * SECOND, now);
         arrive("orders", 10);
         pass(49);
         assertThat(waiting).hasSize(10);
@@ -49,17 +55,18 @@ final class WaitLimitTest {
     void anAnswerEndsTheSilence() {
         arrive("orders", 10);
         pass(190);
-        assertThat(limit.answered("orders", now)).isFalse();
+        assertThat(answer("orders")).isFalse();
         pass(190);
         assertThat(waiting).hasSize(10);
     }
 
     /** Otherwise each of a thousand sequences would hold connections for twenty seconds. */
     @Test
-    void aFurtherSequenceGetsOnlyATrialWhileNoneAnswers() {
-        arrive("orders", 3);
+    void aFurtherSequenceOfALostGroupGetsOnlyATrial() {
+        arrive("lost 1", 3);
         pass(200);
-        assertThat(arrive("visits", 5)).hasSize(1);
+        answer("healthy");
+        assertThat(arrive("lost 2", 5)).hasSize(1);
         pass(10);
         assertThat(waiting).hasSize(3);
     }
@@ -69,10 +76,10 @@ final class WaitLimitTest {
     void manySequencesShareTwoTrials(boolean othersAnswer) {
         for (int tick = 0; tick < 600; tick++) {
             for (int sequence = 0; sequence < 30; sequence++) {
-                arrive("lost " + sequence, 1);
+                arrive("lost" + sequence % 4 + " " + sequence, 1);
             }
             if (othersAnswer) {
-                limit.answered("healthy", now);
+                answer("healthy");
             }
             pass(1);
             if (tick > 200) {
@@ -86,7 +93,6 @@ final class WaitLimitTest {
     void aLostGroupDoesNotLimitTheSequencesOfOthers() {
         arrive("lost", 10);
         pass(200);
-        limit.answered("healthy", now);
         arrive("healthy", 10);
         pass(150);
         assertThat(waiting).hasSize(13);
@@ -109,7 +115,7 @@ final class WaitLimitTest {
         pass(300);
         leaveUnanswered();
         pass(201);
-        assertThat(limit.isIdle()).isTrue();
+        assertThat(limit.isIdle(now)).isTrue();
         arrive("orders", 10);
         pass(199);
         assertThat(waiting).hasSize(10);
@@ -144,6 +150,11 @@ final class WaitLimitTest {
         }
         limit.remove(waiter);
         return false;
+    }
+
+    private boolean answer(String sequence) {
+        limit.answered(new Waiter(-1, sequence, now, 1).group(), now);
+        return limit.answered(sequence, now);
     }
 
     private void leaveUnanswered() {

@@ -3,6 +3,7 @@ package io.nextval.client.calls;
 import io.nextval.client.ClientException;
 import io.nextval.client.ClientLimits;
 import io.nextval.client.Deadline;
+import io.nextval.client.IdWait;
 import io.nextval.client.cluster.CallWindow;
 import io.nextval.client.cluster.Cluster;
 import io.nextval.client.cluster.GroupRoute;
@@ -110,6 +111,7 @@ public final class Client {
         for (NameArgument name : names) {
             checkText(name.text());
         }
+        IdWait.needs(cluster);
         Frame reply = askAnyNode(new Compile(schema, sql, names), deadline);
         if (!(reply instanceof Program program)) {
             throw ClientException.of(reply);

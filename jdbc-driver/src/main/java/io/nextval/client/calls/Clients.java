@@ -102,6 +102,21 @@ public final class Clients {
         }
     }
 
+    /** Leases a client once more; null if it has been closed. */
+    public static @Nullable Lease retain(Client client) {
+        LOCK.lock();
+        try {
+            for (SharedClient shared : SHARED.values()) {
+                if (shared.isConnected() && shared.client() == client) {
+                    return leaseIfConnected(shared.settings());
+                }
+            }
+            return null;
+        } finally {
+            LOCK.unlock();
+        }
+    }
+
     /**
      * Closes the unused clients and stops the idle threads, so that the driver's class loader can
      * be collected. A leased client keeps working, and is closed as soon as its last lease ends.

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.nextval.client.ClientException;
 import io.nextval.client.Deadline;
 import io.nextval.client.EmbeddedNodes;
+import io.nextval.client.IdWait;
 import io.nextval.client.StartupProbe;
 import io.nextval.client.cluster.CircuitBreaker;
 import io.nextval.client.connection.FairLock;
@@ -45,6 +46,10 @@ final class SharedClient {
         this.settings = settings;
     }
 
+    ClientSettings settings() {
+        return settings;
+    }
+
     boolean isConnected() {
         return client != null;
     }
@@ -65,6 +70,7 @@ final class SharedClient {
         if (isConnected()) {
             return;
         }
+        IdWait.needs(this);
         String known = outage;
         if (known != null && opening.isLocked()) {
             throw new ClientException("08001", Retry.SAFE, known);

@@ -132,6 +132,7 @@ public final class IdReserve {
     }
 
     private Granted await(int allocation, Deadline deadline) throws ClientException {
+        IdWait.needs(sequence.cluster().groupOf(sequence.slot()));
         while (allocation > 1 || isActive() || (ofGenerator && settings.timeNanos() > 0)) {
             refillNow(true, deadline);
             Granted value = poll(allocation);
@@ -149,6 +150,10 @@ public final class IdReserve {
         lock.lock();
         try {
             long now = System.nanoTime();
+            if (cannotRefill && most == 0) { // the cause of a refusal has gone
+                drawsAgain();
+                needsFacts = true;
+            }
             if (most > 0 || stock.size() > 0) {
                 generation++;
             }
@@ -317,7 +322,7 @@ public final class IdReserve {
             long now = System.nanoTime();
             refilledNanos = now;
             group.log().answered(now);
-            cannotRefill = false;
+            drawsAgain();
             if (running.generation() == generation) {
                 if (!stock.isContinuedBy(run)) {
                     discardLocked("it was replaced, altered or moved back");
@@ -328,6 +333,13 @@ public final class IdReserve {
             }
         } finally {
             lock.unlock();
+        }
+    }
+
+    private void drawsAgain() {
+        if (cannotRefill) {
+            cannotRefill = false;
+            group.log().forgetRefusals();
         }
     }
 
@@ -342,7 +354,8 @@ public final class IdReserve {
         try {
             long now = System.nanoTime();
             failure = String.valueOf(e.getMessage());
-            cannotRefill |= isActive();
+            boolean wasActive = isActive();
+            cannotRefill |= wasActive;
             if (sequence.cluster().wasReplacedSince(running.begunNanos())) {
                 discardLocked("another cluster answers at its address");
             } else if (e.sqlState().matches("42P01|3F000|42501")) {
@@ -350,7 +363,7 @@ public final class IdReserve {
                 cannotRefill &= e.sqlState().equals("42501"); // a dropped sequence needs no reserve
             }
             if (!ClientException.isNoAnswer(e.sqlState())) {
-                if (isActive() && !isRetired()) {
+                if (wasActive && cannotRefill && !isRetired()) {
                     group.log().refused(e.sqlState(), failure, level(now));
                 }
                 forgetFacts(); // which ends the refills until the next periodic read of the catalog

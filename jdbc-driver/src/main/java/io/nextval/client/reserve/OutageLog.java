@@ -57,6 +57,11 @@ final class OutageLog {
         }
     }
 
+    /** Notes that a reserve draws again, so that the next refusal is logged too. */
+    synchronized void forgetRefusals() {
+        refusals.clear();
+    }
+
     /** Returns whether an outage has been logged, and has not ended. */
     boolean isReported() {
         return reported;

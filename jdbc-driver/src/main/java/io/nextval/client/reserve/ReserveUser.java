@@ -3,6 +3,7 @@ package io.nextval.client.reserve;
 import io.nextval.client.ClientException;
 import io.nextval.client.Deadline;
 import io.nextval.client.calls.Client;
+import io.nextval.client.calls.Clients;
 import io.nextval.client.sequences.SequenceHandle;
 import io.nextval.wire.Granted;
 
@@ -20,6 +21,10 @@ public final class ReserveUser {
     private final String optimizer;
     private final int allocation;
     private final Map<IdReserves.Key, IdReserve> joined = new ConcurrentHashMap<>();
+
+    /** These keep the reserves while a quiet pool has no connection. */
+    private final Map<Client, Clients.Lease> leases = new ConcurrentHashMap<>();
+
     private volatile @Nullable IdReserve last;
 
     /**
@@ -58,6 +63,9 @@ public final class ReserveUser {
                     IdReserves.leave(key);
                 }
             }
+            if (settings.timeNanos() > 0) {
+                leases.computeIfAbsent(client, Clients::retain);
+            }
         }
         last = reserve;
         return reserve.take(allocation, deadline);
@@ -76,5 +84,7 @@ public final class ReserveUser {
                 IdReserves.leave(key);
             }
         }
+        leases.values().forEach(Clients.Lease::close);
+        leases.clear();
     }
 }

@@ -2,9 +2,11 @@ package io.nextval.jdbc.connection;
 
 import io.nextval.client.ClientException;
 import io.nextval.client.Deadline;
+import io.nextval.client.IdWait;
 import io.nextval.client.calls.Client;
 import io.nextval.client.calls.DatabaseUse;
 import io.nextval.client.calls.PreparedProgram;
+import io.nextval.client.cluster.Cluster;
 import io.nextval.client.reserve.GeneratorDraw;
 import io.nextval.client.sequences.SequenceHandle;
 import io.nextval.jdbc.results.NextvalResultSet;
@@ -22,6 +24,7 @@ import io.nextval.wire.Granted;
 import io.nextval.wire.Notice;
 import io.nextval.wire.Result;
 import io.nextval.wire.SequenceRef;
+import io.nextval.wire.program.ProgramKind;
 import io.nextval.wire.program.SessionAction;
 
 import org.jspecify.annotations.Nullable;
@@ -47,6 +50,9 @@ final class ProgramRunner {
 
     void run(PreparedProgram program, @Nullable Object[] parameters)
             throws SQLException, ClientException {
+        if (IdWait.isUnderWay()) {
+            IdWait.needs(groupOf(program));
+        }
         if (program.shape() == PreparedProgram.Shape.ONE_VALUE) {
             runOneValue(program);
             return;
@@ -71,6 +77,17 @@ final class ProgramRunner {
             }
             case QUERY -> runQuery(program, parameters);
         }
+    }
+
+    /** Returns who has to answer the program; null if that is not known. */
+    private @Nullable Object groupOf(PreparedProgram program) throws SQLException {
+        Cluster cluster = connection.client().cluster();
+        if (!program.sequences().isEmpty()) {
+            return cluster.groupOf(program.sequences().get(0).slot());
+        }
+        return program.program().kind() == ProgramKind.COMMAND
+                ? cluster.groupOf(program.program().slot())
+                : cluster;
     }
 
     private void runOneValue(PreparedProgram program) throws SQLException, ClientException {

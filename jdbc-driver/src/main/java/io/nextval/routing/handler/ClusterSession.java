@@ -107,7 +107,7 @@ public final class ClusterSession {
                         next(
                                 one,
                                 count,
-                                count == 1 || driver.hasReservedValue(open(), sequence),
+                                count == 1 || driver.servesFromReserve(open(), sequence, one),
                                 by));
     }
 

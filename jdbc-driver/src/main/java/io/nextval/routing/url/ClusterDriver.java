@@ -16,8 +16,12 @@ public interface ClusterDriver {
     Connection connect(String url, Properties info, String database, boolean owner)
             throws SQLException;
 
-    /** Returns whether a connection of {@link #connect} has a value of the sequence in reserve. */
-    boolean hasReservedValue(Connection cluster, GlobalName sequence) throws SQLException;
+    /**
+     * Returns whether a connection of {@link #connect} can run {@code sql}, which draws one value
+     * of the sequence, without the cluster.
+     */
+    boolean servesFromReserve(Connection cluster, GlobalName sequence, String sql)
+            throws SQLException;
 
     /**
      * Returns all connection properties.

@@ -52,6 +52,22 @@ final class ReserveIT {
         assertThat(all).isSorted().doesNotHaveDuplicates();
     }
 
+    /** The pause outlasts the second for which a client stays open without a connection. */
+    @Test
+    void aPoolWithoutConnectionsKeepsItsReserve() throws SQLException {
+        ids.create(Way.WRAPPING_URL, "");
+        Instance instance = ids.start(Way.WRAPPING_URL, "retryTimeout=5000");
+        instance.pool().getHikariConfigMXBean().setMinimumIdle(0);
+        List<Long> all = fill(instance, 300);
+
+        instance.pool().getHikariPoolMXBean().softEvictConnections();
+        await("a pause").pollDelay(Duration.ofSeconds(3)).atMost(PATIENCE).until(() -> true);
+        ids.relay().mode(Mode.CUT);
+        all.addAll(instance.insert(200));
+
+        assertThat(all).isSorted().doesNotHaveDuplicates();
+    }
+
     /** The pause outlasts the lease of a block of CACHE, which is 10 seconds. */
     @ParameterizedTest
     @EnumSource

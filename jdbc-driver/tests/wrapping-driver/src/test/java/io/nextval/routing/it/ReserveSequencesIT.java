@@ -107,6 +107,27 @@ final class ReserveSequencesIT {
     }
 
     @Test
+    void anApplicationThatOnlyInsertsInBatchesOutlastsAnOutage() throws SQLException {
+        try (Connection connection = wrapped(";nextval.reserveSequences=ids")) {
+            Numbers.run(connection, "CREATE TABLE orders (id bigint PRIMARY KEY)");
+            try (PreparedStatement insert =
+                    connection.prepareStatement("INSERT INTO orders VALUES (NEXT VALUE FOR ids)")) {
+                insertBatch(insert, 1_000);
+                await().atMost(Duration.ofSeconds(30))
+                        .until(
+                                () ->
+                                        Numbers.of(operator, "SELECT last_value FROM ids").get(0)
+                                                > 1_800);
+
+                relay.mode(ClientRelay.Mode.CUT);
+                insertBatch(insert, 10);
+            }
+            assertThat(Numbers.of(connection, "SELECT count(*) FROM orders"))
+                    .containsExactly(1_010L);
+        }
+    }
+
+    @Test
     void aRefusedRefillIsLoggedAndKeepsTheMeterAtZero() throws SQLException {
         List<String> lines = new CopyOnWriteArrayList<>();
         Logger logger = Logger.getLogger("io.nextval.reserve");
@@ -133,8 +154,13 @@ final class ReserveSequencesIT {
 
     private static void insertThree(PreparedStatement insert) throws SQLException {
         insert.executeUpdate();
-        insert.addBatch();
-        insert.addBatch();
+        insertBatch(insert, 2);
+    }
+
+    private static void insertBatch(PreparedStatement insert, int rows) throws SQLException {
+        for (int i = 0; i < rows; i++) {
+            insert.addBatch();
+        }
         insert.executeBatch();
     }
 
