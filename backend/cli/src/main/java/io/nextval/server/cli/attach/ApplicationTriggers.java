@@ -56,8 +56,6 @@ final class ApplicationTriggers {
                     "(?i)\\b(to_jsonb?|row_to_json|jsonb?_agg|hstore)\\s*\\(\\s*%1$s|\\b%1$s\\s*(IS\\s+(NOT\\s+)?DISTINCT\\s+FROM|=|<>|!=)\\s*%1$s|\\bEXISTS\\s*\\(\\s*SELECT\\s*\\*"
                             .formatted(ROW));
 
-    private static final String NOW =
-            "(now|current_|localtime|cur(date|time)|utc_|sysdate|\\w+_timestamp|date(time)?\\('now)";
     private static final Pattern EXPANDED =
             Pattern.compile("(?i)[\\w)\"`]\\s*\\.\\s*\\*|\\bTABLE\\s++\\w++\\s*[;)]");
     private static final Pattern ALL_COLUMNS = Pattern.compile("(?i)(\\bSELECT|,)\\s*\\*");
@@ -129,12 +127,16 @@ final class ApplicationTriggers {
             boolean isAttached, boolean becomesStrict, boolean isAccepted, Findings findings) {
         Set<String> others = new LinkedHashSet<>();
         for (Code code : all) {
+            List<String> problems = new ArrayList<>(isAttached ? List.of() : moves(code.source));
             String problem = problem(code.source, isAttached, becomesStrict);
             if (problem != null) {
-                String finding = "the " + code.kind + ' ' + code.name + ' ' + problem;
-                findings.add(findings.harms, finding, isAccepted, "--accept-triggers");
-            } else {
+                problems.add(problem);
+            } else if (problems.isEmpty()) {
                 others.add(code.name);
+            }
+            for (String each : problems) {
+                String finding = "the " + code.kind + ' ' + code.name + ' ' + each;
+                findings.add(findings.harms, finding, isAccepted, "--accept-triggers");
             }
         }
         return others;
@@ -144,7 +146,7 @@ final class ApplicationTriggers {
         Field number = subject.number();
         boolean addsVisibleColumn =
                 !subject.hasKeyColumn() && !(subject.dialect() instanceof MySqlDialect);
-        if ((!isAttached || becomesStrict) && assigns(source, number, "")) {
+        if ((!isAttached || becomesStrict) && assigns(source, number)) {
             return "may set %s. Only the numbering may give numbers, so drop it if it gives them"
                     .formatted(number.name());
         } else if ((!isAttached || addsVisibleColumn) && copiesByPosition(source)) {
@@ -159,32 +161,43 @@ final class ApplicationTriggers {
         } else if (!isAttached && REPLACES.matcher(source).lookingAt()) {
             return "replaces writes of the table. Check that an UPDATE of the key or the number still reaches its row";
         }
-        boolean runsAtEachUpdate =
-                find("\\b(BEFORE|AFTER|OR)\\s+UPDATE\\b(?!\\s+OF)", source)
-                        && !find("\\b(IF|WHEN|CASE)\\b", source);
-        for (Field field : subject.counterFields()) {
-            if (!isAttached && runsAtEachUpdate && assigns(source, field, NOW)) {
-                return "sets %s to the current time in each UPDATE, so storing a number would redate its document. Change the trigger, or describe another column"
-                        .formatted(field.name());
-            }
-        }
         return null;
+    }
+
+    /** Returns a problem for each column of the series or the date that an UPDATE may change. */
+    private List<String> moves(String source) {
+        String head = source.split("(?i);|\\bBEGIN\\b", 2)[0];
+        String call = "\\bEXECUTE (FUNCTION|PROCEDURE) [^(]*+\\(.*";
+        String problem =
+                "sets %s in an UPDATE, or has it as an argument. Check that it keeps the value when an UPDATE stores only the key or the number. Otherwise change it, or describe another column";
+        return subject.counterFields().stream()
+                .filter(field -> find("\\bUPDATE\\b", head))
+                .filter(field -> assigns(source, field) || find(call + word(field.name()), head))
+                .map(field -> problem.formatted(field.name()))
+                .toList();
     }
 
     private boolean copiesByPosition(String source) {
         String rest = BY_NAME.matcher(source).replaceAll(" ");
         String readsTable =
-                "\\b(FROM|JOIN)\\s+(ONLY\\s+)?(\\S+\\.)?[\"`\\[]?%s|\\bREFERENCING\\b|\\bTG_(TABLE_NAME|RELID|RELNAME)\\b"
-                        .formatted(word(subject.catalog().relation().name()));
+                "\\b(FROM|JOIN)\\s+(ONLY\\s+)?(\\S+\\.)?%s|\\bREFERENCING\\b|\\bTG_(TABLE_NAME|RELID|RELNAME)\\b|populate_record"
+                        .formatted(name(subject.catalog().relation().name()));
         return EXPANDED.matcher(rest).find()
                 || (ALL_COLUMNS.matcher(rest).find() && find(readsTable, rest));
     }
 
-    private static boolean assigns(String source, Field field, String value) {
-        return find(
-                "((;|\\b(BEGIN|THEN|ELSE|LOOP))\\s*NEW\\.|\\bSET\\s+(NEW\\.)?)%1$s\\s*:?=\\s*%2$s|\\bINTO\\s+NEW\\.%1$s%2$s"
-                        .formatted("[\"`\\[]?" + word(field.name()) + "[\"`\\]]?", value),
-                source);
+    /** Whether it sets a column of NEW, or updates it in this table or in one named at run time. */
+    private boolean assigns(String source, Field field) {
+        String ofNew =
+                "(;|\\b(BEGIN|THEN|ELSE|LOOP|SET|SET\\s[^;]*?,))\\s*NEW\\.%1$s\\s*:?=|\\bINTO\\s+(STRICT\\s+)?([^\\s,;]+\\s*,\\s*)*NEW\\.%1$s|\\bNEW\\s*:?=[^;]*%1$s";
+        String ofTable =
+                "\\bUPDATE\\s+(ONLY\\s+|OR\\s+\\w+\\s+)?(\\S+\\.)?(%2$s|[%%'])[^;]*?\\bSET\\s*(([^;]*?,\\s*)?%1$s\\s*=|\\([^)]*%1$s)";
+        String table = name(subject.catalog().relation().name());
+        return find((ofNew + '|' + ofTable).formatted(name(field.name()), table), source);
+    }
+
+    private static String name(String name) {
+        return "[\"`\\[]?" + word(name) + "[\"`\\]]?";
     }
 
     private static String word(String name) {

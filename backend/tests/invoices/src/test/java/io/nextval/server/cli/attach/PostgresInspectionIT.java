@@ -65,6 +65,11 @@ final class PostgresInspectionIT extends AttachFixture {
             AFTER DELETE ON invoice FOR EACH ROW # INSERT INTO archive SELECT OLD.* # copies rows
             AFTER DELETE ON invoice FOR EACH ROW # EXECUTE 'INSERT INTO archive SELECT ($1).*' USING OLD # copies rows
             AFTER DELETE ON invoice REFERENCING OLD TABLE AS gone # INSERT INTO archive SELECT * FROM gone # copies rows
+            AFTER UPDATE ON invoice FOR EACH ROW # INSERT INTO archive SELECT * FROM json_populate_record(NULL::invoice, row_to_json(NEW)) # copies rows
+            AFTER UPDATE ON invoice FOR EACH ROW # INSERT INTO archive SELECT * FROM jsonb_populate_record(NULL::archive, to_jsonb(NEW)) # copies rows
+            BEFORE UPDATE ON invoice FOR EACH ROW # IF NEW.status = 'issued' THEN NEW.issued_on := current_date; END IF # sets issued_on
+            BEFORE INSERT OR UPDATE ON invoice FOR EACH ROW # SELECT now(), 'x' INTO NEW.updated_at, NEW.tenant # sets tenant
+            AFTER UPDATE OF status ON invoice FOR EACH ROW # UPDATE invoice SET updated_at = now(), issued_on = now() WHERE id = NEW.id # sets issued_on
             """)
     void aTriggerOnTheNumberOrTheWholeRowIsAFinding(String events, String body, String finding)
             throws Exception {
@@ -84,6 +89,8 @@ final class PostgresInspectionIT extends AttachFixture {
                     """
             BEFORE UPDATE ON invoice FOR EACH ROW WHEN (OLD.* IS DISTINCT FROM NEW.*) # NEW.updated_at := now() /* no code */
             BEFORE UPDATE ON invoice FOR EACH ROW # IF ROW(NEW.*) IS DISTINCT FROM ROW(OLD.*) THEN NEW.updated_at := now(); END IF
+            BEFORE INSERT ON invoice FOR EACH ROW # NEW.issued_on := coalesce(NEW.issued_on, current_date)
+            AFTER UPDATE ON invoice FOR EACH ROW # UPDATE archive SET issued_on = NEW.issued_on
             AFTER INSERT OR UPDATE ON invoice FOR EACH ROW # INSERT INTO log VALUES (to_jsonb(NEW))
             AFTER INSERT OR UPDATE ON invoice FOR EACH ROW # INSERT INTO log VALUES (row_to_json(NEW.*), TG_TABLE_NAME)
             """)
@@ -234,5 +241,30 @@ final class PostgresInspectionIT extends AttachFixture {
                 .contains("row-level security");
         site.execute("DROP POLICY few ON invoice");
         site.run(0, "restore", dump, "--schema=policies", site.option());
+    }
+
+    @Test
+    void aTriggerWithTheDateAsItsArgumentIsAFinding() throws Exception {
+        Site site = site("argument", "code text, updated_at timestamptz");
+        String trigger =
+                "CREATE TRIGGER %1$s BEFORE UPDATE ON invoice FOR EACH ROW EXECUTE FUNCTION moddatetime(%1$s)";
+        site.execute("CREATE EXTENSION moddatetime", trigger.formatted("updated_at"));
+        site.run(0, "attach", site.invoice(YEARLY));
+        site.execute(trigger.formatted("issued_on"));
+        assertThat(site.run(1, "attach", site.invoice(YEARLY, "--apply")))
+                .contains("the trigger issued_on sets issued_on");
+        assertUnchanged(site);
+    }
+
+    @Test
+    void onlyATriggerThatNumbersThisTableStopsTheStrictGuard() throws Exception {
+        String events = "AFTER UPDATE OF status ON invoice FOR EACH ROW";
+        Site ledger = withTrigger(events, "UPDATE archive SET code = NEW.code");
+        ledger.apply(YEARLY, "--accept-triggers");
+        ledger.apply("--strict-guard");
+
+        Site own = withTrigger(events, "UPDATE public.invoice i SET code = 'x' WHERE id = NEW.id");
+        own.apply(YEARLY, "--accept-triggers");
+        assertThat(own.run(1, "attach", own.invoice("--strict-guard"))).contains("may set code");
     }
 }
