@@ -126,7 +126,12 @@ public final class Attachment {
             if (applies && beginsSwitch) {
                 tables.get(0).migrate();
             } else if (applies) {
-                attach(comparison);
+                try {
+                    attach(comparison);
+                } catch (SQLException | InterruptedException | RuntimeException e) {
+                    tables.forEach(TablePlan::printWayBack);
+                    throw e;
+                }
             }
         }
         for (TablePlan table : tables) {

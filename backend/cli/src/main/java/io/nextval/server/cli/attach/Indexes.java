@@ -58,9 +58,17 @@ final class Indexes {
         return steps;
     }
 
-    /** Drops the command's indexes, as they will be after the steps. */
+    /** Drops the command's indexes that the table has, and those that the steps will add. */
     List<String> wayBack() {
-        return wayBack;
+        return wayBack.stream().distinct().toList();
+    }
+
+    private void undoExisting(String role) {
+        for (Relation leaf : catalog.leaves()) {
+            leaf.indexes().stream()
+                    .filter(index -> isOwn(index, role))
+                    .forEach(index -> wayBack.addAll(drop(leaf, index.name())));
+        }
     }
 
     /** Plans the index of the key, which the way back keeps if another guard uses the column. */
@@ -93,8 +101,8 @@ final class Indexes {
             }
         }
         IndexDefinition plain = unique.definition();
+        undoExisting(role("number"));
         if (plain == null) {
-
             return null;
         }
         Wanted wanted =
@@ -109,7 +117,7 @@ final class Indexes {
                         () -> unique.withoutOldDuplicates(plain));
         if (doesHarm(wanted, unique, plain)) {
             for (Index index : catalog.relation().indexes()) {
-                if (isOwn(index, wanted)) {
+                if (isOwn(index, wanted.role)) {
                     replace(catalog.relation(), index, false);
                 }
             }
@@ -132,7 +140,7 @@ final class Indexes {
         List<Index> all = catalog.relation().indexes();
         if (!(dialect instanceof MySqlDialect mySql)
                 || all.stream()
-                        .anyMatch(index -> !isOwn(index, wanted) && wanted.serves.test(index))) {
+                        .anyMatch(index -> !isOwn(index, wanted.role) && wanted.serves.test(index))) {
             return false;
         }
         return unique.dependsOnSession(plain)
@@ -145,7 +153,7 @@ final class Indexes {
     }
 
     private static boolean isCurrent(Index index, Wanted wanted) {
-        return isOwn(index, wanted)
+        return isOwn(index, wanted.role)
                 && index.isValid()
                 && index.name().endsWith(wanted.role + wanted.version);
     }
@@ -205,22 +213,20 @@ final class Indexes {
     }
 
     private void plan(Wanted wanted) throws SQLException {
+        undoExisting(wanted.role);
         IndexDefinition definition = null;
         for (Relation leaf : catalog.leaves()) {
             List<Index> own =
-                    leaf.indexes().stream().filter(index -> isOwn(index, wanted)).toList();
+                    leaf.indexes().stream().filter(index -> isOwn(index, wanted.role)).toList();
             Index current =
                     own.stream().filter(index -> isCurrent(index, wanted)).findFirst().orElse(null);
             List<String> create = new ArrayList<>();
             List<String> cleanup = List.of();
-            if (current != null) {
-                wayBack.addAll(drop(leaf, current.name()));
-            } else if (leaf.indexes().stream()
+            if (current == null && leaf.indexes().stream()
                     .filter(index -> !own.contains(index))
                     .noneMatch(wanted.serves)) {
                 definition = definition == null ? wanted.source.get() : definition;
                 if (definition == null) {
-
                     return;
                 }
                 String name = names.free(leaf, wanted.role + wanted.version);
@@ -252,8 +258,8 @@ final class Indexes {
         }
     }
 
-    private static boolean isOwn(Index index, Wanted wanted) {
-        return index.name().startsWith("nextval_") && index.name().contains(wanted.role);
+    private static boolean isOwn(Index index, String role) {
+        return index.name().startsWith("nextval_") && index.name().contains(role);
     }
 
     private List<String> drop(Relation leaf, String name) {

@@ -14,6 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * Plans the triggers of one description. Each method returns the steps that the table lacks, and
@@ -52,9 +53,10 @@ final class OwnTriggers {
         this.rules = new GuardRules(subject, subject.hasScope() && !hasInferredKeys && !isKept);
     }
 
-    /** Drops the triggers, as they will be after the steps. */
+    /** Drops the triggers that the table has, and those that it will have after the steps. */
     List<String> wayBack() {
-        return wayBack;
+        List<Trigger> existing = all.stream().filter(this::isOwn).toList();
+        return Stream.concat(wayBack.stream(), drops(existing).stream()).distinct().toList();
     }
 
     /** The guards of other descriptions of the table. */

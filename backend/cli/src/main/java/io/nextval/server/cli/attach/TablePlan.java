@@ -394,8 +394,12 @@ final class TablePlan {
                     KeySwitch.steps(subject, hasApplied || subject.hasKeyColumn()));
             findings.doubts.add(
                     "the table is being numbered without a key column, and its switch is not complete. Follow the steps above");
-            return;
+        } else {
+            printWayBack();
         }
+    }
+
+    void printWayBack() {
         String advice =
                 "-- First stop the numbering, once nextval number --once has nothing left to do.\n-- The numbers and the keys stay in their rows, and the sequence stays in the cluster.\n";
         report.section("The way back", (advice + migration.wayBack()).lines().toList());

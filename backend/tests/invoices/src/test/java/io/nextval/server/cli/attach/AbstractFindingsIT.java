@@ -197,4 +197,15 @@ abstract class AbstractFindingsIT extends AbstractTakeoverIT {
                 .hasSizeLessThan(20)
                 .contains("== Summary");
     }
+
+    @Test
+    void theWayBackOfTheInspectionDropsOutdatedTriggersAndIndexes() throws Exception {
+        Site site = site("outdated");
+        site.apply(YEARLY, "--strict-guard");
+        String output = site.run(0, "attach", site.invoice(WHEN, "--where=id > 0"));
+        site.runScript(section(output, "The way back"));
+        site.insertOld("acme", 1, 1);
+        site.execute("UPDATE invoice SET code = NULL");
+        assertThat(site.codes()).containsExactly("", "");
+    }
 }

@@ -267,4 +267,15 @@ final class PostgresInspectionIT extends AttachFixture {
         own.apply(YEARLY, "--accept-triggers");
         assertThat(own.run(1, "attach", own.invoice("--strict-guard"))).contains("may set code");
     }
+
+    @Test
+    void aFailedApplyPrintsTheWayBack() throws Exception {
+        Site site = withTrigger("BEFORE UPDATE ON invoice FOR EACH ROW", "RAISE 'frozen'");
+        site.insertDue();
+        Site.Result result = site.attempt("attach", site.invoice(YEARLY, "--apply"));
+        assertThat(result.code()).isNotZero();
+        String back = Site.section(result.text(), "The way back");
+        site.runScript(back.substring(0, back.lastIndexOf(";\n\n")));
+        assertThat(site.rows("SELECT tgname FROM pg_trigger")).containsExactly("own");
+    }
 }
