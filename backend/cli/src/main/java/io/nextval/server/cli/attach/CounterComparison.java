@@ -66,7 +66,7 @@ public final class CounterComparison implements AutoCloseable {
     private final Tally firstGaps = new Tally();
     private final Tally ofOtherTables = new Tally();
     private final Tally leftAhead = new Tally();
-    private final Tally withoutRows = new Tally();
+    private final Tally beyondRows = new Tally();
     private final Tally outside = new Tally();
     private Consumer<Repeat> repeats = repeat -> {};
 
@@ -324,8 +324,11 @@ public final class CounterComparison implements AutoCloseable {
             String example = "%sthe next number is %s, but %s".formatted(name(), next(), ofRows);
             if (missing != null) {
                 ahead.add(() -> example + (row == null ? "" : ", and none has " + missing));
-            } else if (greatest < position.last() && endsWithTakeover()) {
-                (row == null ? withoutRows : leftAhead).add(() -> example);
+            } else if ((row == null ? counters.origin() : row.rank()) < position.last()) {
+                beyondRows.add(() -> example);
+                if (greatest < position.last() && endsWithTakeover()) {
+                    leftAhead.add(() -> example);
+                }
             }
         }
 
@@ -426,19 +429,19 @@ public final class CounterComparison implements AutoCloseable {
     }
 
     /**
-     * The counters that an earlier takeover has moved past the last row.
+     * The counters that are past the last row, although accounts explain it.
      *
-     * @param hasRows false for those that no given table has any row of
+     * @param isFirst whether a table is new to the sequence; otherwise only a takeover counts
      */
-    List<String> leftAhead(boolean hasRows) throws SQLException {
+    List<String> leftAhead(boolean isFirst) throws SQLException {
         String name = counters.sequence().readable();
-        Tally tally = hasRows ? leftAhead : withoutRows;
+        Tally tally = isFirst ? beyondRows : leftAhead;
         return tally.report(
-                countersThat("an earlier takeover has left ahead of the table"),
-                "If another table has the numbers between, give its table file too"
+                countersThat(isFirst ? "are ahead of all given tables" : "an earlier takeover has left ahead of the table"),
+                "If another table has the numbers between, give its table file too. Otherwise they would be a gap, as after a trial on a copy of the database"
                         + (tally.count() == 0 || counters.hasDrawn()
                                 ? ""
-                                : ". Otherwise they would be a gap. The sequence has issued no number, so to start again, run ALTER SEQUENCE %1$s NO PROTECTED; DROP SEQUENCE %1$s, and repeat this command with all its tables and --sequence-options"
+                                : ". The sequence has issued no number, so to start again, run ALTER SEQUENCE %1$s NO PROTECTED; DROP SEQUENCE %1$s, and repeat this command with all its tables and --sequence-options"
                                         .formatted(name)));
     }
 

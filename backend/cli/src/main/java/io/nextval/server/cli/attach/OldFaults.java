@@ -48,9 +48,8 @@ record OldFaults(Request request, CounterComparison comparison, Findings finding
         }
         if (!tables.get(0).beginsSwitch()) {
             ahead(comparison.ahead(), accepted.countersAhead());
-            ahead(comparison.leftAhead(true), accepted.countersAhead());
-            // Such a counter is usually that of a tenant in another database.
-            ahead(comparison.leftAhead(false), accepted.countersAhead() || accepted.oldNumbers());
+            boolean isFirst = !tables.stream().allMatch(TablePlan::isAttached);
+            ahead(comparison.leftAhead(isFirst), accepted.countersAhead());
         }
     }
 

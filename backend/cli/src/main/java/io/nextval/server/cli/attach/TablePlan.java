@@ -115,6 +115,12 @@ final class TablePlan {
         return isTakenOver;
     }
 
+    /** Whether its rows already wait for their numbers. */
+    boolean isAttached() {
+        return isInferred
+                || (subject.guard() != null && (subject.takeover() != null || counts.hasDrawn));
+    }
+
     boolean beginsSwitch() {
         return beginsSwitch;
     }
@@ -219,10 +225,7 @@ final class TablePlan {
         }
         Privileges privileges = new Privileges(subject);
         privileges.check(migration.effective(), request.applies(), findings);
-        boolean isAttached =
-                isInferred
-                        || (subject.guard() != null
-                                && (subject.takeover() != null || counts.hasDrawn));
+        boolean isAttached = isAttached();
         Set<String> judged =
                 new Constraints(subject)
                         .check(counters, unused, isAttached, request.accepted(), findings);

@@ -208,4 +208,19 @@ abstract class AbstractFindingsIT extends AbstractTakeoverIT {
         site.execute("UPDATE invoice SET code = NULL");
         assertThat(site.codes()).containsExactly("", "");
     }
+
+    @Test
+    void reportsTheNumbersThatACopyHasIssuedAtTheFirstAttachmentOnly() throws Exception {
+        Site site = site("staged");
+        Site staging = sibling(site);
+        site.insertOld("acme", 1);
+        staging.insertOld("acme", 1);
+        staging.apply(YEARLY);
+        staging.insertDue();
+        staging.number();
+        assertThat(site.run(1, "attach", site.invoice("--apply", "--accept-old-numbers")))
+                .contains("the next number is 3, but the last row has INV-2026-1");
+        site.apply("--accept-counters-ahead");
+        site.apply();
+    }
 }

@@ -229,7 +229,9 @@ abstract class AbstractTakeoverIT extends AbstractAttachIT {
         eu.insertOld("eu", 1, 2, 3);
         us.insertOld("us", 1, 2);
         eu.apply(YEARLY);
-        assertThat(us.apply("--accept-old-numbers")).doesNotContain("void");
+        assertThat(us.run(1, "attach", us.invoice("--apply", "--accept-old-numbers")))
+                .contains("--accept-counters-ahead");
+        assertThat(us.apply("--accept-counters-ahead")).doesNotContain("void");
         eu.run(0, "attach", eu.option(), us.option(), "--apply");
         eu.audit(0, us);
     }
