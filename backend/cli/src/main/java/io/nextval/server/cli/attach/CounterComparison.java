@@ -3,6 +3,7 @@ package io.nextval.server.cli.attach;
 import io.nextval.numbering.RowKey;
 import io.nextval.numbering.SequenceName;
 import io.nextval.numbering.sql.SqlTable;
+import io.nextval.numbering.sql.catalog.TableCatalog;
 import io.nextval.numbering.sql.catalog.Triggers;
 import io.nextval.server.auditreport.Periods;
 import io.nextval.server.cli.attach.Counters.Advance;
@@ -134,13 +135,28 @@ public final class CounterComparison implements AutoCloseable {
                     SqlTable rows = Subject.rows(session, table);
                     comparison.numbers.read(rows, new RowCounts(" of " + table));
                     // Only guards show whether the other rows belong to another sequence.
-                    if (new Triggers(rows.database(), rows.description()).read().guard() != null) {
+                    if (isGuarded(session, table, rows)) {
                         comparison.numbers.readOutside(rows);
                     }
                 }
             }
             comparison.compare(List.of(), true);
         }
+    }
+
+    /** MySQL shows a guard only with the TRIGGER privilege, but the indexes beside it to all. */
+    private static boolean isGuarded(Session session, InvoiceTable table, SqlTable rows)
+            throws SQLException {
+        if (new Triggers(rows.database(), rows.description()).read().guard() != null) {
+            return true;
+        }
+        TableCatalog catalog =
+                table.columns().key() != null && rows.database().product().matches("MySQL|MariaDB")
+                        ? TableCatalog.read(session.connection(), table.name())
+                        : null;
+        return catalog != null
+                && catalog.relation().indexes().stream()
+                        .anyMatch(index -> index.name().startsWith("nextval_"));
     }
 
     /**

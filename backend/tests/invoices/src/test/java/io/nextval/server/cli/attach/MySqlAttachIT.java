@@ -100,4 +100,24 @@ final class MySqlAttachIT extends AbstractMySqlAttachIT {
                 .apply(YEARLY);
         site.audit(0);
     }
+
+    @Test
+    void theAuditOfAUserWhoCannotSeeTheGuardFindsANumberOutsideWhere() throws Exception {
+        Site site = site("unseen_guard", "code varchar(40), deleted int");
+        site.insertOld("acme", 1);
+        site.execute(
+                "UPDATE invoice SET deleted = 1",
+                "CREATE USER auditor",
+                "GRANT SELECT ON invoice TO auditor");
+        String where = "--where=deleted IS NULL";
+        String back = Site.section(site.apply(YEARLY, where, "--accept-outside-numbers"), "The way back");
+        site.insertDue();
+        site.number();
+        Site auditor = new Site(site.name(), url(site.name(), "auditor"), site.cluster(), site.directory());
+        String[] options = auditor.invoice(where, "--key-column=nextval_key");
+        assertThat(auditor.run(1, "audit", options)).contains("number also outside where");
+
+        site.runScript(back);
+        auditor.run(0, "audit", options);
+    }
 }
