@@ -37,7 +37,15 @@ final class ConstraintCatalog {
             FROM pg_constraint c WHERE contype IN ('c', 'f', 'x') AND conparentid = 0 \
             AND (conrelid IN (TABLE tables) OR (conrelid = 0 AND contypid IN (TABLE types))) \
             UNION SELECT typname, 'CONDITION', quote_ident(%2$s) || ' IS NOT NULL' FROM pg_type JOIN types USING (oid) WHERE typnotnull \
+            UNION SELECT conname, 'OPAQUE', quote_ident(attname) FROM pg_constraint JOIN pg_attribute ON attrelid = confrelid AND attnum = ANY (confkey) \
+            WHERE confrelid IN (TABLE tables) AND conparentid = 0 \
             UNION SELECT 'partitioning', 'OPAQUE', pg_get_partkeydef(oid) FROM tables ORDER BY 1""";
+
+    // Each lists the foreign keys that refer to a table, with each column that they refer to.
+    private static final String MYSQL_REFERENCES =
+            "SELECT constraint_name, referenced_column_name FROM information_schema.key_column_usage WHERE referenced_table_name = %s AND referenced_table_schema = %s";
+    private static final String SQLITE_REFERENCES =
+            "SELECT m.name || '_fkey', k.\"to\" FROM sqlite_master m, pragma_foreign_key_list(m.name) k WHERE m.type = 'table' AND lower(k.\"table\") = lower(%s)";
 
     private static final String QUOTED = "\"[^\"]*+\"|`[^`]*+`|\\[[^]]*+]";
     private static final Pattern MYSQL_TEXT = Pattern.compile("'(?:[^'\\\\]|\\\\.)*+'|" + QUOTED);
@@ -88,6 +96,12 @@ final class ConstraintCatalog {
             catalog.fields().forEach(field -> addGenerated(field, field.expression()));
         } else {
             items(subject.definition()).forEach(this::readItem);
+            Relation table = catalog.relation();
+            String schema = table.schema() == null ? "DATABASE()" : dialect.literal(table.schema());
+            String sql = dialect instanceof MySqlDialect ? MYSQL_REFERENCES : SQLITE_REFERENCES;
+            for (List<String> row : subject.session().rows(sql.formatted(dialect.literal(table.name()), schema))) {
+                all.add(new Constraint(row.get(0), Kind.OPAQUE, dialect.quoted(row.get(1))));
+            }
         }
         for (Relation leaf : catalog.leaves()) {
             leaf.indexes().stream()

@@ -10,9 +10,11 @@ import io.nextval.server.cli.attach.ConstraintCatalog.Kind;
 import org.jspecify.annotations.Nullable;
 
 import java.sql.SQLException;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -34,8 +36,10 @@ final class Constraints {
     private static final Pattern NULL_TEST =
             Pattern.compile("(?iU)(\\w++|\"[^\"]++\"|`[^`]++`)\\s++IS\\s++(?:NOT\\s++)?NULL\\b");
 
+    private static final Pattern ANY_NULL_TEST = Pattern.compile("(?i)\\bNULL\\b");
+
     /** Matches what can turn an unknown value into a known one. */
-    private static final Pattern HIDES_NULL =
+    static final Pattern HIDES_NULL =
             Pattern.compile(
                     "(?i)\\b(coalesce|ifnull|i?if|case|concat\\w*|num_\\w+|greatest|least|isnull|notnull|typeof|IS\\s++(?!(NOT\\s++)?NULL))\\b|<=>");
 
@@ -46,9 +50,7 @@ final class Constraints {
     Constraints(Subject subject) throws SQLException {
         this.subject = subject;
         this.catalog = new ConstraintCatalog(subject);
-        this.unknownRow =
-                "(SELECT 1 AS nextval_one) AS nextval_one LEFT JOIN %s ON 1 = 0 LIMIT 1"
-                        .formatted(subject.table());
+        this.unknownRow = subject.unknownRow();
     }
 
     /**
@@ -117,10 +119,17 @@ final class Constraints {
             Set<String> unknown = results(withoutNullTests(sql), subject.blank(), unknownRow);
             String next = isAlone ? unknownRow : newest(subject.isFinal(), 1);
             Set<String> numbered = number == null ? Set.of() : results(sql, number, next);
+            boolean hidesNull = HIDES_NULL.matcher(sql).find();
             boolean holdsAlways =
-                    unknown.contains(TRUE) && !(real.isEmpty() && HIDES_NULL.matcher(sql).find());
+                    unknown.contains(TRUE)
+                            && (!hidesNull || (constraint.kind() == Kind.UNIQUE && !real.isEmpty()));
+            boolean ignoresNumber =
+                    real.contains(UNKNOWN)
+                            && subject.blank().equals("NULL")
+                            && !hidesNull
+                            && !ANY_NULL_TEST.matcher(withoutNullTests(sql)).find();
             boolean fails = real.contains(FALSE) || (isAlone && unknown.contains(FALSE));
-            boolean isUndecided = !isAlone && !holdsAlways && !real.contains(UNKNOWN);
+            boolean isUndecided = !isAlone && !holdsAlways && !ignoresNumber;
             if (constraint.kind() == Kind.VALUE) {
                 return null;
             } else if (constraint.kind() == Kind.UNIQUE) {
@@ -132,6 +141,9 @@ final class Constraints {
                 return "refuses a final row without a number" + remedy;
             } else if (numbered.contains(FALSE)) {
                 return "refuses the number " + number + ". Change it, or the sequence's FORMAT";
+            } else if (!isUndecided && number != null && mayRefuse(sql, number)) {
+                return "may refuse the number %s, depending on other columns. Check that every final row can take its number in an UPDATE that sets nothing else"
+                        .formatted(number);
             }
             return isUndecided
                     ? "may refuse a final row without a number, in a state that no row has now"
@@ -144,6 +156,15 @@ final class Constraints {
             return "fails for a row without a number, or with a new one (%s)%s"
                     .formatted(subject.described().database().words(e), remedy);
         }
+    }
+
+    /** The columns of the description are left to the trial on a final row, which has them set. */
+    private boolean mayRefuse(String sql, String number) throws SQLException {
+        Set<Field> others = new HashSet<>(subject.catalog().mentioned(sql));
+        others.removeIf(field -> !isOther(quoted(field)));
+        others.removeAll(subject.counterFields());
+        others.removeAll(subject.catalog().mentioned(subject.isFinal() + ' ' + Objects.toString(subject.columns().touch(), "")));
+        return !others.isEmpty() && !results(withoutNullTests(sql), number, unknownRow).contains(TRUE);
     }
 
     private boolean isOfNumberAlone(String sql) {

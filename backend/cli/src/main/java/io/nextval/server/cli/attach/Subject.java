@@ -323,6 +323,12 @@ record Subject(
         return rows.database().transaction(false, work);
     }
 
+    /** What follows FROM for one row of the table in which every column is NULL. */
+    String unknownRow() {
+        return "(SELECT 1 AS nextval_one) AS nextval_one LEFT JOIN %s ON 1 = 0 LIMIT 1"
+                .formatted(table());
+    }
+
     boolean isValid(String condition) {
         return session.accepts("SELECT 1 FROM " + table() + " WHERE 1 = 0 AND " + condition);
     }

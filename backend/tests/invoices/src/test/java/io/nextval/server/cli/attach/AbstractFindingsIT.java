@@ -223,4 +223,31 @@ abstract class AbstractFindingsIT extends AbstractTakeoverIT {
         site.apply("--accept-counters-ahead");
         site.apply();
     }
+
+    @Test
+    void aConstraintThatTheRowsDoNotDecideNeedsAcceptance() throws Exception {
+        Site site =
+                site(
+                        "undecided",
+                        """
+                        code varchar(40), sent boolean, numbered_at date, \
+                        CONSTRAINT hidden CHECK (coalesce(status, 'draft') <> 'sent' OR code IS NOT NULL), \
+                        CONSTRAINT unset CHECK (NOT sent OR code IS NOT NULL), \
+                        CONSTRAINT stamped CHECK (code IS NULL OR numbered_at IS NOT NULL), \
+                        CONSTRAINT shape CHECK (status = 'draft' OR code LIKE 'INV-%')""");
+        site.execute(
+                "INSERT INTO invoice VALUES (1, 'acme', 'open', '2026-01-02', 'INV-2026-1', NULL, '2026-01-02')");
+        assertThat(site.run(1, "attach", site.invoice(YEARLY)))
+                .contains("hidden may refuse", "unset may refuse", "stamped may refuse the number")
+                .doesNotContain("the constraint shape");
+    }
+
+    @Test
+    void aForeignKeyToTheNumberNeedsAcceptance() throws Exception {
+        Site site = site("referred", "code varchar(40) UNIQUE");
+        site.execute(
+                "CREATE TABLE payment (paid varchar(40), CONSTRAINT payment_fkey FOREIGN KEY (paid) REFERENCES invoice (code))");
+        assertThat(site.run(1, "attach", site.invoice(YEARLY)))
+                .contains("--accept-constraint payment_fkey");
+    }
 }
