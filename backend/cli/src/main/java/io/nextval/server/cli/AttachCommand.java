@@ -132,6 +132,11 @@ final class AttachCommand implements Callable<Integer> {
     private boolean acceptsOutsideNumbers;
 
     @Option(
+            names = "--accept-other-sequences",
+            description = "State that no row can meet both where and the condition of another sequence of the table.")
+    private boolean acceptsOtherSequences;
+
+    @Option(
             names = "--accept-downtime",
             description =
                     "Change a table of a Galera cluster, although that aborts its open transactions.")
@@ -183,7 +188,7 @@ final class AttachCommand implements Callable<Integer> {
                                 acceptsTriggers,
                                 acceptedConstraints,
                                 acceptsCountersAhead,
-                                acceptsOutsideNumbers,
+                                acceptsOutsideNumbers, acceptsOtherSequences,
                                 acceptsDowntime),
                         takesOverAgain,
                         Duration.ofSeconds(timeout));

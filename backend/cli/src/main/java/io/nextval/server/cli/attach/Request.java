@@ -46,6 +46,7 @@ public record Request(
      *
      * @param constraints the names of constraints and indexes
      * @param outsideNumbers whether the rows outside {@code where} have numbers of their own
+     * @param otherSequences whether no row can meet both {@code where} and that of another sequence
      * @param downtime whether a step may abort the application's transactions
      */
     public record Accepted(
@@ -54,5 +55,6 @@ public record Request(
             List<String> constraints,
             boolean countersAhead,
             boolean outsideNumbers,
+            boolean otherSequences,
             boolean downtime) {}
 }

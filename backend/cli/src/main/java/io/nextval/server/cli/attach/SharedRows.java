@@ -2,7 +2,6 @@ package io.nextval.server.cli.attach;
 
 import io.nextval.numbering.Document;
 import io.nextval.numbering.sql.SqlTable;
-import io.nextval.numbering.sql.catalog.TableCatalog.Field;
 import io.nextval.numbering.sql.columns.TableDescription;
 import io.nextval.server.cli.backup.live.Definitions;
 import io.nextval.sql.Parser;
@@ -10,10 +9,8 @@ import io.nextval.sql.error.SqlException;
 import io.nextval.sql.model.QualifiedName;
 
 import java.sql.SQLException;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /** Checks that each row of a table belongs to one description at most. One thread. */
 record SharedRows(Subject subject, Counters counters, Findings findings) {
@@ -23,21 +20,27 @@ record SharedRows(Subject subject, Counters counters, Findings findings) {
     /**
      * Compares {@code where} with the conditions in the guards of other sequences.
      *
-     * @param takesOverAgain whether this sequence may replace another, as in a copy of the database
+     * <p>With {@code --take-over-again}, this sequence may replace another, as in a copy.
      */
-    void checkOtherSequences(boolean takesOverAgain) throws SQLException {
+    void checkOtherSequences(Request request) throws SQLException {
         String own = subject.columns().where();
         for (Map.Entry<String, String> other : subject.otherScopes().entrySet()) {
             String theirs = other.getValue();
             boolean replaces = !subject.hasScope() || theirs.equals(own);
             // After a rename of the sequence, its guard still has the earlier name.
-            if ((replaces && takesOverAgain) || !exists(other.getKey())) {
+            if ((replaces && request.takesOverAgain()) || !exists(other.getKey())) {
                 continue;
             }
             String both = '(' + own + ") AND (" + theirs + ')';
-            if (replaces
-                    || Collections.disjoint(columnsOf(own), columnsOf(theirs))
-                    || (subject.isValid(both) && subject.hasRow(both))) {
+            Overlap overlap = replaces ? Overlap.CERTAIN : Overlap.of(subject, both);
+            if (overlap == Overlap.POSSIBLE) {
+                findings.add(
+                        findings.harms,
+                        "the sequence %s numbers the rows with %s, and the command cannot prove that where excludes them. Check that no row can ever meet both conditions"
+                                .formatted(other.getKey(), theirs),
+                        request.accepted().otherSequences(),
+                        "--accept-other-sequences");
+            } else if (overlap == Overlap.CERTAIN) {
                 String rows =
                         theirs.equals(TableDescription.ALL)
                                 ? "every row"
@@ -49,10 +52,6 @@ record SharedRows(Subject subject, Counters counters, Findings findings) {
                                 .formatted(other.getKey(), rows, replaces ? or : ""));
             }
         }
-    }
-
-    private Set<Field> columnsOf(String sql) {
-        return subject.catalog().mentioned(subject.catalog().expanded(sql));
     }
 
     private boolean exists(String sequence) throws SQLException {

@@ -216,7 +216,7 @@ final class TablePlan {
 
         new Surroundings(subject, migration, request.accepted(), findings).check();
         SharedRows shared = new SharedRows(subject, counters, findings);
-        shared.checkOtherSequences(request.takesOverAgain());
+        shared.checkOtherSequences(request);
         if (isGuardedWithKey()
                 && migration.changesGuard()
                 && subject.hasScope()

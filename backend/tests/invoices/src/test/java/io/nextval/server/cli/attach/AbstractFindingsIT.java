@@ -8,6 +8,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nextval.testkit.Sql;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.util.Arrays;
 
 /** The findings that stop {@code --apply} in every database, and what the way back undoes. */
 abstract class AbstractFindingsIT extends AbstractTakeoverIT {
@@ -249,5 +253,31 @@ abstract class AbstractFindingsIT extends AbstractTakeoverIT {
                 "CREATE TABLE payment (paid varchar(40), CONSTRAINT payment_fkey FOREIGN KEY (paid) REFERENCES invoice (code))");
         assertThat(site.run(1, "attach", site.invoice(YEARLY)))
                 .contains("--accept-constraint payment_fkey");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '#',
+            quoteCharacter = '`',
+            textBlock =
+                    """
+            1 # kind <> 'credit' # kind = 'proforma' # 1 # 1
+            2 # kind <> 'credit' # kind NOT IN ('invoice', 'proforma') # 1 # 0
+            3 # kind LIKE 'inv%' # kind LIKE '%ce' # 1 # 0
+            4 # kind IS NULL OR kind = 'a' # kind IS NULL AND id > 5 # 1 # 0
+            5 # kind = 'invoice' AND status IS NOT NULL # kind = 'invoice' AND id > 5 # 1 # 0
+            6 # kind = 'invoice' # kind = 'credit' # 0 # 0
+            7 # kind <> 'credit' AND status IS NULL # kind = 'credit' AND id > 0 # 0 # 0
+            8 # kind IS NULL OR kind IN ('a', 'b') # kind = 'credit' # 0 # 0
+            9 # refund # NOT refund # 0 # 0
+            """)
+    void comparesTheConditionsOfTwoSequencesWithoutRows(
+            int id, String first, String second, int exitCode, int whenAccepted) throws Exception {
+        Site site = site("overlap" + id, "code varchar(40), kind varchar(10), refund boolean");
+        site.apply(YEARLY, "--where=" + first);
+        String[] other = site.invoice(YEARLY, "--where=" + second, "--accept-other-sequences");
+        other[1] = "--table=" + site.name() + ".others=invoice";
+        site.run(exitCode, "attach", Arrays.copyOf(other, other.length - 1));
+        site.run(whenAccepted, "attach", other);
     }
 }
