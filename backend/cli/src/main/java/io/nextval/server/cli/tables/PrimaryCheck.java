@@ -70,7 +70,8 @@ public final class PrimaryCheck {
 
     /**
      * Says why a MySQL or MariaDB server may be a replica; null if nothing suggests that. A primary
-     * can be read-only, and one of two sources is writable and has caught up with the other.
+     * can be read-only, and one of two sources is writable, has caught up with the other, and is
+     * in turn its source. A delay of 0 alone proves nothing, because the receiver may lag.
      */
     public static @Nullable String mySqlReplica(Connection connection) throws SQLException {
         try (Statement statement = connection.createStatement()) {
@@ -86,7 +87,7 @@ public final class PrimaryCheck {
             }
             try (ResultSet source = statement.executeQuery("SHOW REPLICA STATUS")) {
                 while (source.next()) {
-                    if (isReadOnly || !hasCaughtUp(source)) {
+                    if (isReadOnly || !isOneOfTwoSources(connection, source)) {
                         return "a replica";
                     }
                 }
@@ -103,14 +104,36 @@ public final class PrimaryCheck {
         }
     }
 
-    /** The delay is NULL while the replication is stopped. */
-    private static boolean hasCaughtUp(ResultSet source) throws SQLException {
-        for (int i = 1; i <= source.getMetaData().getColumnCount(); i++) {
-            if (source.getMetaData().getColumnLabel(i).startsWith("Seconds_Behind_")) {
-                return "0".equals(source.getString(i));
+    /** Only a server that writes a binary log has replicas connected. */
+    private static boolean isOneOfTwoSources(Connection connection, ResultSet source)
+            throws SQLException {
+        if (!value(source, "Seconds_Behind_.*").equals("0")
+                || !value(source, ".*_IO_Running").equals("Yes")
+                || !value(source, ".*_SQL_Running").equals("Yes")) {
+            return false;
+        }
+        boolean isMariaDb = connection.getMetaData().getDatabaseProductVersion().contains("MariaDB");
+        try (Statement statement = connection.createStatement();
+                ResultSet replica = statement.executeQuery(isMariaDb ? "SHOW REPLICA HOSTS" : "SHOW REPLICAS")) {
+            while (replica.next()) {
+                if (value(source, ".*_Server_Id").equals(replica.getString("Server_id"))) {
+                    return true;
+                }
+            }
+            return false;
+        } catch (SQLException e) { // without the list, there is no evidence
+            return false;
+        }
+    }
+
+    /** MySQL and MariaDB have different words in the labels of the same columns. */
+    private static String value(ResultSet row, String label) throws SQLException {
+        for (int i = 1; i <= row.getMetaData().getColumnCount(); i++) {
+            if (row.getMetaData().getColumnLabel(i).matches(label)) {
+                return String.valueOf(row.getString(i));
             }
         }
-        return false;
+        return "";
     }
 
     /** Returns the remedy to append to the message of an error; empty if it has none. */
