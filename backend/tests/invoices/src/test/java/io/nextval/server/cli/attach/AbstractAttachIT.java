@@ -329,7 +329,7 @@ abstract class AbstractAttachIT extends AttachFixture {
                         "-- The table lacks nothing.",
                         Migration.HEADER.strip(),
                         "-- Two documents cannot have the same number.");
-        site.apply();
+        site.apply("--accept-counters-ahead");
         site.execute(
                 "UPDATE archive SET code = NULL",
                 "INSERT INTO invoice (id, tenant, issued_on, nextval_key) SELECT 9, tenant, issued_on, nextval_key FROM archive");
