@@ -133,7 +133,8 @@ final class AttachCommand implements Callable<Integer> {
 
     @Option(
             names = "--accept-other-sequences",
-            description = "State that no row can meet both where and the condition of another sequence of the table.")
+            description =
+                    "State that no row can meet both where and the condition of another sequence of the table.")
     private boolean acceptsOtherSequences;
 
     @Option(
@@ -188,7 +189,8 @@ final class AttachCommand implements Callable<Integer> {
                                 acceptsTriggers,
                                 acceptedConstraints,
                                 acceptsCountersAhead,
-                                acceptsOutsideNumbers, acceptsOtherSequences,
+                                acceptsOutsideNumbers,
+                                acceptsOtherSequences,
                                 acceptsDowntime),
                         takesOverAgain,
                         Duration.ofSeconds(timeout));

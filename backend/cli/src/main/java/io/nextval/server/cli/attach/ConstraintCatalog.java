@@ -99,7 +99,8 @@ final class ConstraintCatalog {
             Relation table = catalog.relation();
             String schema = table.schema() == null ? "DATABASE()" : dialect.literal(table.schema());
             String sql = dialect instanceof MySqlDialect ? MYSQL_REFERENCES : SQLITE_REFERENCES;
-            for (List<String> row : subject.session().rows(sql.formatted(dialect.literal(table.name()), schema))) {
+            for (List<String> row :
+                    subject.session().rows(sql.formatted(dialect.literal(table.name()), schema))) {
                 all.add(new Constraint(row.get(0), Kind.OPAQUE, dialect.quoted(row.get(1))));
             }
         }

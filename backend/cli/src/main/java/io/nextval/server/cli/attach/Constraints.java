@@ -122,7 +122,8 @@ final class Constraints {
             boolean hidesNull = HIDES_NULL.matcher(sql).find();
             boolean holdsAlways =
                     unknown.contains(TRUE)
-                            && (!hidesNull || (constraint.kind() == Kind.UNIQUE && !real.isEmpty()));
+                            && (!hidesNull
+                                    || (constraint.kind() == Kind.UNIQUE && !real.isEmpty()));
             boolean ignoresNumber =
                     real.contains(UNKNOWN)
                             && subject.blank().equals("NULL")
@@ -163,8 +164,14 @@ final class Constraints {
         Set<Field> others = new HashSet<>(subject.catalog().mentioned(sql));
         others.removeIf(field -> !isOther(quoted(field)));
         others.removeAll(subject.counterFields());
-        others.removeAll(subject.catalog().mentioned(subject.isFinal() + ' ' + Objects.toString(subject.columns().touch(), "")));
-        return !others.isEmpty() && !results(withoutNullTests(sql), number, unknownRow).contains(TRUE);
+        others.removeAll(
+                subject.catalog()
+                        .mentioned(
+                                subject.isFinal()
+                                        + ' '
+                                        + Objects.toString(subject.columns().touch(), "")));
+        return !others.isEmpty()
+                && !results(withoutNullTests(sql), number, unknownRow).contains(TRUE);
     }
 
     private boolean isOfNumberAlone(String sql) {

@@ -453,7 +453,10 @@ public final class CounterComparison implements AutoCloseable {
         String name = counters.sequence().readable();
         Tally tally = isFirst ? beyondRows : leftAhead;
         return tally.report(
-                countersThat(isFirst ? "are ahead of all given tables" : "an earlier takeover has left ahead of the table"),
+                countersThat(
+                        isFirst
+                                ? "are ahead of all given tables"
+                                : "an earlier takeover has left ahead of the table"),
                 "If another table has the numbers between, give its table file too. Otherwise they would be a gap, as after a trial on a copy of the database"
                         + (tally.count() == 0 || counters.hasDrawn()
                                 ? ""

@@ -140,7 +140,8 @@ final class Indexes {
         List<Index> all = catalog.relation().indexes();
         if (!(dialect instanceof MySqlDialect mySql)
                 || all.stream()
-                        .anyMatch(index -> !isOwn(index, wanted.role) && wanted.serves.test(index))) {
+                        .anyMatch(
+                                index -> !isOwn(index, wanted.role) && wanted.serves.test(index))) {
             return false;
         }
         return unique.dependsOnSession(plain)
@@ -222,9 +223,10 @@ final class Indexes {
                     own.stream().filter(index -> isCurrent(index, wanted)).findFirst().orElse(null);
             List<String> create = new ArrayList<>();
             List<String> cleanup = List.of();
-            if (current == null && leaf.indexes().stream()
-                    .filter(index -> !own.contains(index))
-                    .noneMatch(wanted.serves)) {
+            if (current == null
+                    && leaf.indexes().stream()
+                            .filter(index -> !own.contains(index))
+                            .noneMatch(wanted.serves)) {
                 definition = definition == null ? wanted.source.get() : definition;
                 if (definition == null) {
                     return;

@@ -63,7 +63,13 @@ enum Overlap {
         return TERM.matcher(both)
                 .results()
                 .filter(term -> isOf(subject, term, column))
-                .flatMap(term -> LITERALS.matcher(term.group(3) == null ? "true false" : term.group(3)).results())
+                .flatMap(
+                        term ->
+                                LITERALS.matcher(
+                                                term.group(3) == null
+                                                        ? "true false"
+                                                        : term.group(3))
+                                        .results())
                 .map(MatchResult::group)
                 .distinct()
                 .toList();
@@ -85,7 +91,10 @@ enum Overlap {
             throws SQLException {
         String sql =
                 TERM.matcher(both)
-                        .replaceAll(term -> Matcher.quoteReplacement(with(term, isOf(subject, term, column), value)));
+                        .replaceAll(
+                                term ->
+                                        Matcher.quoteReplacement(
+                                                with(term, isOf(subject, term, column), value)));
         String query = "SELECT CASE WHEN %1$s THEN 1 WHEN NOT (%1$s) THEN 0 ELSE 2 END FROM %2$s";
         return subject.session().rows(query.formatted(sql, subject.unknownRow())).get(0).get(0);
     }

@@ -70,8 +70,8 @@ public final class PrimaryCheck {
 
     /**
      * Says why a MySQL or MariaDB server may be a replica; null if nothing suggests that. A primary
-     * can be read-only, and one of two sources is writable, has caught up with the other, and is
-     * in turn its source. A delay of 0 alone proves nothing, because the receiver may lag.
+     * can be read-only, and one of two sources is writable, has caught up with the other, and is in
+     * turn its source. A delay of 0 alone proves nothing, because the receiver may lag.
      */
     public static @Nullable String mySqlReplica(Connection connection) throws SQLException {
         try (Statement statement = connection.createStatement()) {
@@ -112,9 +112,12 @@ public final class PrimaryCheck {
                 || !value(source, ".*_SQL_Running").equals("Yes")) {
             return false;
         }
-        boolean isMariaDb = connection.getMetaData().getDatabaseProductVersion().contains("MariaDB");
+        boolean isMariaDb =
+                connection.getMetaData().getDatabaseProductVersion().contains("MariaDB");
         try (Statement statement = connection.createStatement();
-                ResultSet replica = statement.executeQuery(isMariaDb ? "SHOW REPLICA HOSTS" : "SHOW REPLICAS")) {
+                ResultSet replica =
+                        statement.executeQuery(
+                                isMariaDb ? "SHOW REPLICA HOSTS" : "SHOW REPLICAS")) {
             while (replica.next()) {
                 if (value(source, ".*_Server_Id").equals(replica.getString("Server_id"))) {
                     return true;

@@ -103,7 +103,8 @@ final class MariaDbBinaryLogIT extends AttachFixture {
             replicate(port, otherPort);
             assertThat(PrimaryCheck.mySqlReplica(connection)).isEqualTo("a replica");
             replicate(otherPort, port);
-            await().atMost(Duration.ofSeconds(30)).until(() -> PrimaryCheck.mySqlReplica(connection) == null);
+            await().atMost(Duration.ofSeconds(30))
+                    .until(() -> PrimaryCheck.mySqlReplica(connection) == null);
             Sql.execute(url, "STOP SLAVE IO_THREAD");
             assertThat(PrimaryCheck.mySqlReplica(connection)).isEqualTo("a replica");
         } finally {
@@ -116,18 +117,28 @@ final class MariaDbBinaryLogIT extends AttachFixture {
     /** Returns when the replica reports no delay. */
     private static void replicate(int replica, int source) throws SQLException {
         String[] position =
-                Sql.rows(MySqlServers.mariaDbUrl(source, "", "root"), "SHOW MASTER STATUS").get(0).split("\\|", -1);
-        try (Connection connection = DriverManager.getConnection(MySqlServers.mariaDbUrl(replica, "", "root"));
+                Sql.rows(MySqlServers.mariaDbUrl(source, "", "root"), "SHOW MASTER STATUS")
+                        .get(0)
+                        .split("\\|", -1);
+        try (Connection connection =
+                        DriverManager.getConnection(MySqlServers.mariaDbUrl(replica, "", "root"));
                 Statement statement = connection.createStatement()) {
             statement.execute(
                     "CHANGE MASTER TO MASTER_HOST = '127.0.0.1', MASTER_PORT = %d, MASTER_USER = 'root', MASTER_SSL = 0, MASTER_LOG_FILE = '%s', MASTER_LOG_POS = %s"
                             .formatted(source, position[0], position[1]));
             statement.execute("START SLAVE");
-            await().atMost(Duration.ofSeconds(30)).until(() -> {
-                try (ResultSet status = statement.executeQuery("SHOW REPLICA STATUS")) {
-                    return status.next() && "0".equals(status.getString("Seconds_Behind_Master"));
-                }
-            });
+            await().atMost(Duration.ofSeconds(30))
+                    .until(
+                            () -> {
+                                try (ResultSet status =
+                                        statement.executeQuery("SHOW REPLICA STATUS")) {
+                                    return status.next()
+                                            && "0"
+                                                    .equals(
+                                                            status.getString(
+                                                                    "Seconds_Behind_Master"));
+                                }
+                            });
         }
     }
 }

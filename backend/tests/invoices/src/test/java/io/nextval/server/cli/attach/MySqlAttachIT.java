@@ -110,10 +110,13 @@ final class MySqlAttachIT extends AbstractMySqlAttachIT {
                 "CREATE USER auditor",
                 "GRANT SELECT ON invoice TO auditor");
         String where = "--where=deleted IS NULL";
-        String back = Site.section(site.apply(YEARLY, where, "--accept-outside-numbers"), "The way back");
+        String back =
+                Site.section(site.apply(YEARLY, where, "--accept-outside-numbers"), "The way back");
         site.insertDue();
         site.number();
-        Site auditor = new Site(site.name(), url(site.name(), "auditor"), site.cluster(), site.directory());
+        Site auditor =
+                new Site(
+                        site.name(), url(site.name(), "auditor"), site.cluster(), site.directory());
         String[] options = auditor.invoice(where, "--key-column=nextval_key");
         assertThat(auditor.run(1, "audit", options)).contains("number also outside where");
 
