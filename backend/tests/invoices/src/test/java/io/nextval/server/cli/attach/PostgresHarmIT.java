@@ -252,7 +252,7 @@ final class PostgresHarmIT extends AttachFixture {
         Site site = site("backfill");
         site.insertDue();
         trigger(site, "shift", "BEFORE UPDATE", "NEW.issued_on := NEW.issued_on + 400");
-        assertThat(site.run(1, "attach", site.invoice(YEARLY, "--apply")))
+        assertThat(site.run(1, "attach", site.invoice(YEARLY, "--apply", "--accept-triggers")))
                 .contains("these rows were left as they were");
         assertThat(site.rows("SELECT issued_on, nextval_key FROM invoice"))
                 .containsExactly("2026-01-02|");
