@@ -1,8 +1,7 @@
 -- Global ids for a column default, from a reserve inside the database. For PostgreSQL 13 or later.
 -- docs/develop/column-default.md has the steps.
 --
--- Run this file in each database, as a superuser, with these psql variables. Run it again to
--- change them.
+-- Run this file in each database as a superuser, with these psql variables, and again to change them.
 --   hosts, ports     of all Nextval nodes, separated by commas; one port applies to every host
 --   user, password   of a Nextval user who has USAGE on the sequences
 --   sslrootcert      optional: the cluster's CA certificate, as a file on the database's machine
@@ -24,9 +23,7 @@
 --      and a block records the path of its own.
 --    - A data-only restore into the same database calls setval on every sequence, and so on
 --      id_reserve.generation. A block records its generation.
---
--- What breaks the argument: a copy of the server's memory, as in a snapshot of a running virtual
--- machine; a setval that moves only the tickets back; and inserts during a data-only restore.
+--    The manual lists the remaining causes, such as a snapshot of a running machine.
 
 \set ON_ERROR_STOP on
 \if :{?sslrootcert}
@@ -37,80 +34,69 @@
 BEGIN;
 SET LOCAL client_min_messages = warning;
 SET LOCAL lock_timeout = '1s';
-
 CREATE EXTENSION IF NOT EXISTS dblink;
 -- Some ORMs take a default whose text contains "nextval" for that of a serial column.
 CREATE SCHEMA IF NOT EXISTS id_reserve;
 SET LOCAL search_path = pg_catalog, pg_temp;
+-- The first superuser to run this file owns the objects, and all connections use that role's mapping.
+SELECT nspowner::regrole AS owner FROM pg_namespace WHERE nspname = 'id_reserve' \gset
+SET LOCAL ROLE :owner;
 
 -- The connections ---------------------------------------------------------------------------------
-
 -- Each node is a foreign server of its own, because libpq would keep choosing a first host that
 -- accepts the login and then does not answer.
-CREATE OR REPLACE VIEW id_reserve.nodes AS
-SELECT srvname::text AS server FROM pg_foreign_server WHERE srvname ~ '^id_reserve_[0-9]+$';
-
-SELECT format('DROP SERVER %I CASCADE', server) FROM id_reserve.nodes \gexec
-
+SELECT format('DROP SERVER %I CASCADE', srvname)
+FROM pg_foreign_server WHERE srvname ~ '^id_reserve_[0-9]+$' \gexec
 SELECT format('CREATE SERVER %I FOREIGN DATA WRAPPER dblink_fdw OPTIONS'
               ' (host %L, port %L, dbname ''nextval'', connect_timeout ''2''%s)',
               'id_reserve_' || number, btrim(host), btrim(coalesce(port, :'ports'))::integer,
               CASE WHEN :'sslrootcert' <> ''
-                   THEN format(', sslmode ''verify-full'', sslrootcert %L', :'sslrootcert') END)
+                   THEN format(', sslmode ''verify-full'', sslrootcert %L', :'sslrootcert') END),
+       format('CREATE USER MAPPING FOR CURRENT_USER SERVER %I OPTIONS (user %L, password %L)',
+              'id_reserve_' || number, :'user', :'password')
 FROM unnest(string_to_array(:'hosts', ','), string_to_array(:'ports', ','))
      WITH ORDINALITY AS node (host, port, number) \gexec
 
-SELECT format('CREATE USER MAPPING FOR CURRENT_USER SERVER %I OPTIONS (user %L, password %L)',
-              server, :'user', :'password')
-FROM id_reserve.nodes \gexec
+-- Logs in to each node. This comes before any statement that locks what an INSERT needs, and a
+-- failure rolls back to the former settings.
+SET LOCAL statement_timeout = '5s';
+SELECT format($check$ DO $$ DECLARE detail text; BEGIN
+  PERFORM %1$s.dblink_connect(%2$L), %1$s.dblink_disconnect();
+  SET LOCAL id_reserve.answered = on;
+EXCEPTION WHEN connection_exception OR query_canceled THEN
+  GET STACKED DIAGNOSTICS detail = PG_EXCEPTION_DETAIL;
+  IF detail ~ 'authentication failed for user' THEN RAISE; END IF;
+  RAISE WARNING 'node %3$s in the list of hosts does not answer: %%. %%', SQLERRM, detail;
+END $$ $check$, extnamespace::regnamespace, 'id_reserve_' || number, number)
+FROM pg_extension, generate_subscripts(string_to_array(:'hosts', ','), 1) AS number
+WHERE extname = 'dblink' \gexec
+SELECT $fail$ DO $$ BEGIN RAISE 'no Nextval node has answered' USING ERRCODE = 'NV001'; END $$ $fail$
+WHERE current_setting('id_reserve.answered', true) IS DISTINCT FROM 'on' \gexec
+SET LOCAL statement_timeout TO DEFAULT;
 
 -- All sessions share these variables. They are sequences, so that they outlast a rollback.
 CREATE SEQUENCE IF NOT EXISTS id_reserve.preferred_node;
 CREATE SEQUENCE IF NOT EXISTS id_reserve.outage MINVALUE 0 MAXVALUE 1;
-CREATE SEQUENCE IF NOT EXISTS id_reserve.interrupted_pid MINVALUE -2147483647; -- negated on receipt
 
--- Runs a statement that connects to a node, or NULL to only wait for the turn. From PostgreSQL 16
--- on, dblink ignores connect_timeout, and a login to a frozen node never ends. So only one session
--- at a time logs in to each node, and the next one interrupts it if it is stuck.
-CREATE OR REPLACE FUNCTION id_reserve.log_in(server text, statement text) RETURNS boolean
-LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp SET lock_timeout = '2500ms' AS $$
+-- From PostgreSQL 16 on, dblink ignores connect_timeout, and a login to a frozen node never ends.
+-- A function cannot set a timeout for itself, so a second session of this database tries the login
+-- first. Only a timeout is an error here, because the caller's own login reports the others.
+CREATE OR REPLACE FUNCTION id_reserve.probe(dblink regnamespace, server text) RETURNS void
+LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
 DECLARE
-  class oid := 'pg_foreign_server'::regclass;
-  node oid := (SELECT oid FROM pg_foreign_server WHERE srvname = server);
-  holder text := 'SELECT pid FROM pg_locks WHERE locktype = ''advisory'' AND granted'
-    ' AND (classid, objid, objsubid) = ($1, $2, 2)'
-    ' AND database = (SELECT oid FROM pg_database WHERE datname = current_database())';
-  before integer;
-  after integer;
+  socket text := btrim(split_part(current_setting('unix_socket_directories'), ',', 1), ' "');
+  loopback text := string_agg(key || '=' || regexp_replace(value, '\W', '\\\&', 'g'), ' ')
+    FROM json_each_text(json_build_object(
+      'host', coalesce(nullif(socket, ''), 'localhost'), 'port', current_setting('port'),
+      'dbname', current_database(), 'user', current_user, 'options', '-c statement_timeout=2s'));
 BEGIN
-  IF NOT pg_try_advisory_xact_lock(class::integer, node::integer) THEN
-    EXECUTE holder INTO before USING class, node;
-    PERFORM pg_advisory_xact_lock(class::integer, node::integer);
-    IF (SELECT abs(last_value) = before FROM id_reserve.interrupted_pid) THEN
-      RAISE lock_not_available; -- This login would be stuck too.
-    END IF;
-  END IF;
-  EXECUTE coalesce(statement, 'SELECT');
-  RAISE SQLSTATE 'P0NV0'; -- The rollback releases the lock, and keeps the connection.
-EXCEPTION
-  WHEN SQLSTATE 'P0NV0' THEN RETURN true;
-  WHEN lock_not_available THEN
-    -- Only one waiter interrupts the holder, because a second cancel would fail its INSERT.
-    IF pg_try_advisory_xact_lock(class::integer, 0) THEN
-      IF (SELECT last_value <> before FROM id_reserve.interrupted_pid) THEN
-        EXECUTE holder INTO after USING class, node;
-        PERFORM setval('id_reserve.interrupted_pid', after), pg_cancel_backend(after)
-        WHERE after = before;
-      END IF;
-    END IF;
-    RETURN false;
-  WHEN query_canceled THEN
-    PERFORM setval('id_reserve.interrupted_pid', -last_value) FROM id_reserve.interrupted_pid
-    WHERE last_value = pg_backend_pid();
-    IF NOT FOUND THEN
-      RAISE;
-    END IF;
-    RETURN false;
+  EXECUTE format('SELECT %s.dblink_exec($1, $2)', dblink) USING loopback, 'DO ' || quote_literal(
+    format('BEGIN PERFORM %s.dblink_connect(%L); EXCEPTION WHEN OTHERS THEN NULL;'
+           ' WHEN query_canceled THEN RAISE connection_failure USING MESSAGE = %L; END',
+           dblink, server, 'the node has not answered a login in time'));
+EXCEPTION WHEN sqlclient_unable_to_establish_sqlconnection THEN
+  RAISE WARNING 'role % cannot open a local connection, so a frozen Nextval node would block this'
+    ' session; see docs/develop/column-default.md', current_user;
 END $$;
 
 -- Runs a statement on one node, and returns its row, or NULL if it has none. The session keeps the
@@ -123,19 +109,17 @@ DECLARE
   dblink regnamespace := (SELECT extnamespace FROM pg_extension WHERE extname = 'dblink');
   -- When this file runs again, a server gets a new OID, so sessions leave its former address.
   link text := (SELECT 'id_reserve ' || oid FROM pg_foreign_server WHERE srvname = server);
-  is_connected text := format('SELECT $1 = ANY (%s.dblink_get_connections())', dblink);
-  next_result text :=
-    format('SELECT to_jsonb(r) FROM %s.dblink_get_result($1) AS r (%s)', dblink, columns);
+  is_connected text := format('$1 = ANY (%s.dblink_get_connections())', dblink);
+  result text := format('SELECT to_jsonb(r) FROM %s.dblink_get_result($1) r (%s)', dblink, columns);
   deadline timestamptz;
   yes boolean;
   answer jsonb;
 BEGIN
-  EXECUTE is_connected INTO yes USING link;
+  EXECUTE 'SELECT ' || is_connected INTO yes USING link;
   IF yes IS NOT TRUE THEN
-    IF NOT id_reserve.log_in(server, format('SELECT %s.dblink_connect(%L, %L)', dblink, link, server))
-    THEN
-      RAISE connection_failure USING MESSAGE = 'the node has not answered a login in time';
-    END IF;
+    PERFORM id_reserve.probe(dblink, server)
+    WHERE current_setting('server_version_num')::integer >= 160000;
+    EXECUTE format('SELECT %s.dblink_connect($1, $2)', dblink) USING link, server;
   END IF;
   -- dblink() would wait for a frozen node for ever.
   EXECUTE format('SELECT %s.dblink_send_query($1, $2) = 1', dblink) INTO yes USING link, statement;
@@ -151,14 +135,11 @@ BEGIN
     END IF;
     PERFORM pg_sleep(0.001);
   END LOOP;
-  EXECUTE next_result INTO answer USING link;
-  EXECUTE next_result USING link; -- the end of the results
+  EXECUTE result INTO answer USING link;
+  EXECUTE result USING link; -- the end of the results
   RETURN answer;
 EXCEPTION WHEN OTHERS OR query_canceled THEN
-  EXECUTE is_connected INTO yes USING link;
-  IF yes THEN
-    EXECUTE format('SELECT %s.dblink_disconnect($1)', dblink) USING link;
-  END IF;
+  EXECUTE format('SELECT %s.dblink_disconnect($1) WHERE %s', dblink, is_connected) USING link;
   RAISE;
 END $$;
 
@@ -166,10 +147,10 @@ END $$;
 -- error is NV001, because a connection pool would take class 08 for a failure of this database.
 CREATE OR REPLACE FUNCTION id_reserve.ask(
   statement text, columns text, timeout interval DEFAULT '15 seconds') RETURNS jsonb
-LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
+LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, pg_temp AS $$
 DECLARE
   began timestamptz := clock_timestamp();
-  nodes integer := (SELECT count(*) FROM id_reserve.nodes);
+  nodes integer := (SELECT count(*) FROM pg_foreign_server WHERE srvname ~ '^id_reserve_[0-9]+$');
   preferred bigint := (SELECT last_value FROM id_reserve.preferred_node);
   node bigint := least(preferred, nodes);
   answer jsonb;
@@ -188,6 +169,10 @@ BEGIN
       WHEN connection_exception OR admin_shutdown OR internal_error OR SQLSTATE 'NV001' THEN
         GET STACKED DIAGNOSTICS failure = MESSAGE_TEXT, detail = PG_EXCEPTION_DETAIL;
     END;
+    IF detail ~ 'authentication failed for user' THEN
+      RAISE SQLSTATE '28P01' USING MESSAGE = 'Nextval has refused the credentials', DETAIL = detail,
+        HINT = 'Run id_reserve.sql again with the current ones.';
+    END IF;
     EXIT WHEN clock_timestamp() + interval '0.1 seconds' > began + timeout;
     PERFORM pg_sleep(0.1);
     node := node % nodes + 1;
@@ -195,8 +180,7 @@ BEGIN
   -- The next call starts with the next node, so that each gets its turn in a large cluster.
   PERFORM setval('id_reserve.preferred_node', node % nodes + 1), setval('id_reserve.outage', 1);
   RAISE SQLSTATE 'NV001' USING
-    MESSAGE = format('no Nextval node has answered in %s seconds',
-                     extract(epoch FROM timeout)::integer),
+    MESSAGE = format('no Nextval node has answered in %s seconds', extract(epoch FROM timeout)::int),
     DETAIL = format('The last attempt was on server id_reserve_%s: %s. %s', node, failure, detail);
 EXCEPTION WHEN query_canceled THEN
   -- Otherwise a short statement_timeout would hide an outage, or keep every call on a frozen node.
@@ -207,7 +191,6 @@ EXCEPTION WHEN query_canceled THEN
 END $$;
 
 -- The reserve -------------------------------------------------------------------------------------
-
 -- Each sequence of the cluster that a column here has used. Its name is the comment of its tickets,
 -- so that a dump of the schema has it, and logical replication has no table to publish.
 CREATE OR REPLACE VIEW id_reserve.sequences AS
@@ -224,34 +207,24 @@ FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace
 WHERE n.nspname = 'id_reserve' AND c.relkind = 'S' AND starts_with(c.relname, 'tickets_');
 
 CREATE UNLOGGED TABLE IF NOT EXISTS id_reserve.blocks (
-  tickets regclass NOT NULL,
-  first_ticket bigint NOT NULL,
-  last_ticket bigint NOT NULL,
-  first_id bigint NOT NULL,
-  increment bigint NOT NULL,
+  tickets regclass NOT NULL, first_ticket bigint NOT NULL, last_ticket bigint NOT NULL,
+  first_id bigint NOT NULL, increment bigint NOT NULL,
   epoch bigint NOT NULL, -- changes on the cluster when the sequence is altered or moved
-  generation bigint NOT NULL,
-  server_start timestamptz NOT NULL,
-  tickets_file text NOT NULL
-);
+  generation bigint NOT NULL, server_start timestamptz NOT NULL, tickets_file text NOT NULL);
 CREATE INDEX IF NOT EXISTS blocks_by_ticket ON id_reserve.blocks (tickets, last_ticket);
 
 -- Its log_cnt is positive after a refill's nextval, and 0 after any setval.
 CREATE SEQUENCE IF NOT EXISTS id_reserve.generation;
 
 CREATE OR REPLACE VIEW id_reserve.usable_blocks AS
-SELECT b.*
-FROM id_reserve.blocks b
+SELECT b.* FROM id_reserve.blocks b
 WHERE b.server_start = pg_postmaster_start_time()
   AND b.tickets_file = pg_relation_filepath(b.tickets)
   AND b.generation = (SELECT last_value FROM id_reserve.generation WHERE log_cnt > 0);
 
 -- The recent successful refills, from which the rate of use follows.
 CREATE UNLOGGED TABLE IF NOT EXISTS id_reserve.refills (
-  tickets regclass NOT NULL,
-  refilled_at timestamptz NOT NULL,
-  next_ticket bigint NOT NULL
-);
+  tickets regclass NOT NULL, refilled_at timestamptz NOT NULL, next_ticket bigint NOT NULL);
 
 CREATE OR REPLACE FUNCTION id_reserve.next_ticket(tickets regclass) RETURNS bigint
 LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
@@ -281,7 +254,6 @@ FROM id_reserve.sequences s,
 WHERE s.columns <> '{}';
 
 -- The column default ------------------------------------------------------------------------------
-
 -- Only its value in the session matters, which lastval() returns.
 SELECT format('CREATE %s SEQUENCE IF NOT EXISTS id_reserve.last_id MINVALUE %s CYCLE',
               CASE WHEN current_setting('server_version_num')::integer >= 150000 THEN 'UNLOGGED' END,
@@ -296,14 +268,11 @@ BEGIN
   IF sequence IS NULL THEN
     RAISE undefined_object USING MESSAGE = format('%s does not count tickets for Nextval', tickets);
   END IF;
-  -- During an outage, one session waits for the cluster. The others return to the application's
-  -- pool at once.
-  IF (SELECT last_value = 1 FROM id_reserve.outage) THEN
-    IF NOT pg_try_advisory_xact_lock('pg_class'::regclass::integer,
-                                     'id_reserve.outage'::regclass::integer) THEN
-      RAISE SQLSTATE 'NV001' USING MESSAGE = format(
-        'the reserve of sequence %s is empty, and the Nextval cluster does not answer', sequence);
-    END IF;
+  -- During an outage, one session waits for the cluster. The others return to their pool at once.
+  IF (SELECT NOT pg_try_advisory_xact_lock('pg_class'::regclass::integer, tableoid::integer)
+      FROM id_reserve.outage WHERE last_value = 1) THEN
+    RAISE SQLSTATE 'NV001' USING MESSAGE = format(
+      'the reserve of sequence %s is empty, and the Nextval cluster does not answer', sequence);
   END IF;
   RETURN id_reserve.ask(format('SELECT nextval(%L)', sequence), 'id bigint', '5 seconds') ->> 'id';
 END $$;
@@ -342,26 +311,23 @@ BEGIN
 END $$;
 
 -- The refill --------------------------------------------------------------------------------------
-
 -- Returns the cluster's row about a sequence, and refuses one that a reserve cannot serve.
 CREATE OR REPLACE FUNCTION id_reserve.check_sequence(schema_name text, sequence_name text)
 RETURNS jsonb LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
 DECLARE
   sequence text := format('%I.%I', schema_name, sequence_name);
   condition text := format(' WHERE "schema" = %L AND name = %L', schema_name, sequence_name);
-  facts jsonb;
-  problem text;
-BEGIN
-  facts := id_reserve.ask(
+  facts jsonb := id_reserve.ask(
     'SELECT epoch, increment, coalesce(last_value, start_value), max_value, cache, cycle,'
     ' with_series, per, format FROM nextval.sequences' || condition,
     'epoch bigint, increment bigint, position bigint, max_value bigint, cache bigint,'
     ' cycle boolean, with_series boolean, per text, format text');
+  problem text;
+BEGIN
   facts := facts || id_reserve.ask(
     'SELECT keys, accounts FROM nextval.sequence_usage' || condition, 'keys bigint, accounts bigint');
   IF facts IS NULL THEN
-    RAISE undefined_table USING
-      MESSAGE = format('the cluster has no sequence %s', sequence),
+    RAISE undefined_table USING MESSAGE = format('the cluster has no sequence %s', sequence),
       HINT = 'Import or create the sequence, and grant USAGE on it.';
   END IF;
   problem := CASE
@@ -375,9 +341,8 @@ BEGIN
     WHEN (facts ->> 'keys')::bigint > 0 THEN 'it has idempotency keys, and a reserve leaves gaps'
   END;
   IF problem IS NOT NULL THEN
-    RAISE feature_not_supported USING
-      MESSAGE = format('sequence %s cannot have a reserve: %s', sequence, problem),
-      HINT = 'Alter the sequence on the cluster, or use another one.';
+    RAISE 'sequence % cannot have a reserve: %', sequence, problem USING
+      ERRCODE = 'feature_not_supported', HINT = 'Alter it on the cluster, or use another one.';
   END IF;
   -- Each value is one id. The cluster refuses that if a Hibernate application could repeat the ids,
   -- and later refuses such an application. The claim is repeated, because a COMMENT erases it.
@@ -410,23 +375,20 @@ BEGIN
 END $$;
 
 -- Draws one block, and gives it the first tickets that are neither taken nor in another block.
-CREATE OR REPLACE PROCEDURE id_reserve.add_block(
-  source id_reserve.sequences, facts jsonb, size bigint)
+CREATE OR REPLACE PROCEDURE id_reserve.add_block(source id_reserve.sequences, facts jsonb, size bigint)
 LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
 DECLARE
   sequence text := format('%I.%I', source.schema_name, source.sequence_name);
   increment bigint := facts -> 'increment';
   generation bigint := (SELECT last_value FROM id_reserve.generation);
-  drawn jsonb;
-  ticket bigint;
-BEGIN
-  drawn := id_reserve.ask(
+  drawn jsonb := id_reserve.ask(
     format('SELECT min(id), max(id) FROM (SELECT nextval(%L) AS id FROM generate_series(1, %s)) AS ids',
            sequence, size), 'first bigint, last bigint');
+  ticket bigint;
+BEGIN
   IF (drawn -> 'last')::numeric - (drawn -> 'first')::numeric <> (size - 1) * increment THEN
-    RAISE object_not_in_prerequisite_state USING
-      MESSAGE = format('sequence %s was altered during the refill', sequence),
-      HINT = 'Repeat the refill.';
+    RAISE 'sequence % was altered during the refill', sequence USING
+      ERRCODE = 'object_not_in_prerequisite_state', HINT = 'Repeat the refill.';
   END IF;
   SELECT greatest(max(last_ticket) + 1, id_reserve.next_ticket(source.tickets)) INTO ticket
   FROM id_reserve.blocks WHERE tickets = source.tickets;
@@ -445,14 +407,9 @@ DECLARE
   block_min CONSTANT bigint := 1000;
   block_max CONSTANT bigint := 100000;
   facts jsonb;
-  values_left numeric;
-  ids_max bigint;
-  held bigint;
-  rate numeric;
-  wanted numeric;
-  missing bigint;
+  values_left numeric; rate numeric; wanted numeric;
+  ids_max bigint; held bigint; missing bigint;
 BEGIN
-  PERFORM id_reserve.log_in(server, NULL) FROM id_reserve.nodes; -- frees a session that is stuck
   -- Refills take turns, so that they do not both draw what is missing.
   PERFORM pg_advisory_xact_lock('pg_class'::regclass::integer, 'id_reserve.blocks'::regclass::integer);
   facts := id_reserve.check_sequence(source.schema_name, source.sequence_name);
@@ -514,7 +471,7 @@ BEGIN
     BEGIN
       CALL id_reserve.fill(source, 0, reserve_time, reserve_max);
     EXCEPTION
-      WHEN SQLSTATE 'NV001' OR lock_not_available THEN RAISE;
+      WHEN SQLSTATE 'NV001' OR SQLSTATE '28P01' OR lock_not_available THEN RAISE;
       WHEN OTHERS THEN failures := failures || (source.sequence_name || ': ' || SQLERRM);
     END;
   END LOOP;
@@ -531,12 +488,10 @@ CREATE OR REPLACE PROCEDURE id_reserve.prefetch(
   sequence_name text, ids bigint, schema_name text DEFAULT 'public')
 LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
 DECLARE
-  source id_reserve.sequences;
+  source id_reserve.sequences := (SELECT s FROM id_reserve.sequences s WHERE s.columns <> '{}'
+    AND s.schema_name = prefetch.schema_name AND s.sequence_name = prefetch.sequence_name);
 BEGIN
-  SELECT * INTO source FROM id_reserve.sequences s
-  WHERE s.schema_name = prefetch.schema_name AND s.sequence_name = prefetch.sequence_name
-    AND s.columns <> '{}';
-  IF NOT FOUND THEN
+  IF source IS NULL THEN
     RAISE undefined_object USING MESSAGE = format(
       'no column takes its ids from sequence %I.%I; see id_reserve.status', schema_name, sequence_name);
   END IF;
@@ -544,10 +499,8 @@ BEGIN
 END $$;
 
 -- The set-up of a column --------------------------------------------------------------------------
-
 -- Refuses a column whose ids the cluster could repeat, or whose default would lose its meaning.
-CREATE OR REPLACE PROCEDURE id_reserve.check_column(
-  table_name regclass, column_name text, sequence text)
+CREATE OR REPLACE PROCEDURE id_reserve.check_column(table_name regclass, column_name text, sequence text)
 LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
 DECLARE
   shown text := format('%s.%I', table_name, column_name);
@@ -564,13 +517,12 @@ BEGIN
   IF NOT FOUND THEN
     RAISE undefined_column USING MESSAGE = format('column %s does not exist', shown);
   ELSIF target.typcategory <> 'N' THEN
-    RAISE datatype_mismatch USING
-      MESSAGE = format('column %s has the type %s, but ids are numbers', shown, target.type);
+    RAISE 'column % has the type %, but ids are numbers', shown, target.type
+    USING ERRCODE = 'datatype_mismatch';
   ELSIF target.expression !~ '^(nextval|public\.global_nextval|id_reserve\.next_id)'
                              '\(''([^'']|'''')*''::(regclass|text)\)$' THEN
-    RAISE feature_not_supported USING
-      MESSAGE = format('the default of column %s is not a plain draw: %s', shown, target.expression),
-      HINT = 'If plain ids can replace it, drop the default first.';
+    RAISE 'the default of column % is not a plain draw: %', shown, target.expression USING
+      ERRCODE = 'feature_not_supported', HINT = 'If plain ids can replace it, drop the default first.';
   END IF;
 
   -- The draw comes second, so it lies above every id that the cluster has given to these rows.
@@ -578,24 +530,23 @@ BEGIN
   drawn := id_reserve.ask(format('SELECT nextval(%L)', sequence), 'id bigint') ->> 'id';
   EXECUTE format('SELECT $1::%s', target.type) USING drawn;
   IF highest >= drawn THEN
-    RAISE object_not_in_prerequisite_state USING
-      MESSAGE = format('column %s has the id %s, but sequence %s is only at %s',
-                       shown, highest, sequence, drawn),
+    RAISE 'column % has the id %, but sequence % is only at %', shown, highest, sequence, drawn
+    USING ERRCODE = 'object_not_in_prerequisite_state',
       HINT = 'Import all databases with --caps: see docs/develop/column-default.md.';
   END IF;
 
-  -- The sequence of the default, or that of the identity.
-  SELECT s.seqrelid::regclass AS name, s.seqmax INTO own
-  FROM pg_sequence s JOIN pg_depend d
-    ON (d.classid, d.objid, d.refclassid, d.refobjid)
-       = ('pg_attrdef'::regclass, target.default_id, 'pg_class'::regclass, s.seqrelid)
-    OR (d.classid, d.objid, d.refclassid, d.refobjid, d.refobjsubid, d.deptype)
-       = ('pg_class'::regclass, s.seqrelid, 'pg_class'::regclass, table_name, target.attnum, 'i')
-  WHERE s.seqmax >= drawn AND s.seqrelid NOT IN (SELECT tickets FROM id_reserve.sequences);
+  -- The sequence of the default or of the identity, and one with the name of the cluster's.
+  SELECT s.seqrelid::regclass AS name, s.seqmax INTO own FROM pg_sequence s
+  WHERE s.seqmax >= drawn AND s.seqrelid NOT IN (SELECT tickets FROM id_reserve.sequences)
+    AND (s.seqrelid = to_regclass(sequence) OR EXISTS (
+      SELECT FROM pg_depend d
+      WHERE (d.classid, d.objid, d.refclassid, d.refobjid)
+            = ('pg_attrdef'::regclass, target.default_id, 'pg_class'::regclass, s.seqrelid)
+         OR (d.classid, d.objid, d.refclassid, d.refobjid, d.refobjsubid, d.deptype)
+            = ('pg_class'::regclass, s.seqrelid, 'pg_class'::regclass, table_name, target.attnum, 'i')));
   IF FOUND THEN
-    RAISE object_not_in_prerequisite_state USING
-      MESSAGE = format('sequence %s is not capped: its MAXVALUE is %s, and the cluster is at %s',
-                       own.name, own.seqmax, drawn),
+    RAISE 'sequence % is not capped: its MAXVALUE is %, and the cluster is at %',
+      own.name, own.seqmax, drawn USING ERRCODE = 'object_not_in_prerequisite_state',
       DETAIL = 'A database that still uses its own sequence could repeat the ids of the cluster.',
       HINT = 'Cap the sequence in every database: see docs/develop/column-default.md.';
   END IF;
@@ -631,18 +582,13 @@ BEGIN
 END $$;
 
 -- Privileges --------------------------------------------------------------------------------------
-
--- Every role may take ids, and read what pg_dump reads. Only the owner may refill or set up.
+-- Every role may take ids, and read what pg_dump reads. Only a superuser may refill or set up.
 REVOKE ALL ON ALL ROUTINES IN SCHEMA id_reserve FROM PUBLIC;
 GRANT USAGE ON SCHEMA id_reserve TO PUBLIC;
 GRANT SELECT ON ALL TABLES IN SCHEMA id_reserve TO PUBLIC;
 GRANT SELECT ON ALL SEQUENCES IN SCHEMA id_reserve TO PUBLIC;
 GRANT UPDATE ON SEQUENCE id_reserve.last_id TO PUBLIC;
-GRANT EXECUTE ON FUNCTION id_reserve.next_id, id_reserve.draw_directly, id_reserve.next_ticket
-  TO PUBLIC;
-
--- A wrong host or password fails now, and not at the first refill.
-DO $$ BEGIN PERFORM id_reserve.ask('SELECT 1', 'one integer'); END $$;
+GRANT EXECUTE ON FUNCTION id_reserve.next_id, id_reserve.draw_directly, id_reserve.next_ticket TO PUBLIC;
 COMMIT;
 
 -- The new hosts may belong to another cluster, so a second run replaces every reserve.

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import io.nextval.testkit.Clusters;
 import io.nextval.testkit.Distribution;
 import io.nextval.testkit.FreePorts;
+import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.Sql;
 import io.nextval.testkit.TestCluster;
 
@@ -90,11 +91,27 @@ final class Deployment {
         return server;
     }
 
+    /** Returns the PostgreSQL port of a node. */
+    int port(int node) {
+        return ports.get(node);
+    }
+
+    /** Restarts the only node with {@code auth=scram}, and does not wait for it. */
+    void requirePasswords() {
+        NodeProcess node = cluster.nodes().get(0);
+        node.kill();
+        node.startBy(List.of("env", "NEXTVAL_AUTH=scram", "NEXTVAL_POSTGRES=127.0.0.1:" + port(0)));
+        node.start();
+    }
+
     void install(Database database) throws IOException, InterruptedException {
-        database.server()
-                .run(
-                        "psql -Xq %s -v user=nextval -v password=none -f id_reserve.sql %s"
-                                .formatted(addresses(), database.name()));
+        database.server().run(installation(database, ""));
+    }
+
+    /** Returns the command that runs the SQL file. The options of psql override the usual ones. */
+    String installation(Database database, String options) {
+        return "psql -Xq -U %s %s -v user=nextval -v password=none %s -f id_reserve.sql %s"
+                .formatted(database.role(), addresses(), options, database.name());
     }
 
     /** Creates a database whose table {@code orders} takes its ids from {@code order_ids}. */

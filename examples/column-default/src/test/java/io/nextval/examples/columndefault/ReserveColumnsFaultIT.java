@@ -119,6 +119,8 @@ final class ReserveColumnsFaultIT {
         shop.refuses(takeOver.formatted("plain", "nowhere"), "42P01", "has no sequence");
         shop.refuses(takeOver.formatted("own", "s"), "55000", "t_own_seq is not capped");
         shop.refuses(takeOver.formatted("ident", "s"), "55000", "t_ident_seq is not capped");
+        deployment.onCluster("CREATE SEQUENCE base");
+        shop.refuses(takeOver.formatted("plain", "base"), "55000", "base is not capped");
         shop.refuses(takeOver.formatted("high", "s"), "55000", "has the id 1000000");
         shop.refuses(takeOver.formatted("word", "s"), "42804", "ids are numbers");
         shop.refuses(takeOver.formatted("narrow", "s"), "22003", "smallint");

@@ -135,12 +135,13 @@ final class ReserveOutageFaultIT {
             }
 
             shop.execute(preferTheFrozenNode);
-            Future<?> earlier = pool.submit(() -> refill(shop));
-            shop.server()
-                    .awaitTrue(
-                            "SELECT count(*) > 0 FROM pg_locks WHERE classid = 'pg_foreign_server'::regclass");
-            shop.refill();
-            earlier.get();
+            // The only session that waits during an outage has no other one to free it.
+            shop.execute("SELECT setval('id_reserve.outage', 1)");
+            ids.addAll(pool.submit(insert).get(60, TimeUnit.SECONDS));
+
+            // pg_cron starts no refill while the previous one runs.
+            shop.execute(preferTheFrozenNode);
+            pool.submit(() -> refill(shop)).get(60, TimeUnit.SECONDS);
             frozen.resume();
             ids.addAll(session.insert(2));
         } finally {
