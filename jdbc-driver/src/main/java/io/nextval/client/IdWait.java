@@ -123,7 +123,7 @@ public final class IdWait implements WaitLimit.Waiter {
         LOCK.lock();
         try {
             if (!wait.refused && !wait.group.equals(wait.sequence)) {
-                LIMIT.answered(wait.group, System.nanoTime());
+                LIMIT.groupAnswered(wait, System.nanoTime());
             }
             wait.group = group;
         } finally {
@@ -248,9 +248,7 @@ public final class IdWait implements WaitLimit.Waiter {
         try {
             LIMIT.remove(this);
             if (answered && !refused) {
-                long now = System.nanoTime();
-                boolean groupWasDown = LIMIT.answered(group, now);
-                back = (LIMIT.answered(sequence, now) || groupWasDown) && warned;
+                back = LIMIT.answered(this, System.nanoTime()) && warned;
                 warned &= !back;
             }
         } finally {

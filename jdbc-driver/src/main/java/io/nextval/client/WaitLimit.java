@@ -14,12 +14,13 @@ import java.util.concurrent.TimeUnit;
 /**
  * Decides which threads may keep waiting for ids. It reads no clock. Not thread-safe.
  *
- * <p>All may wait until their sequence is <em>down</em>: it or its group has been silent for 20
- * seconds. Then only the three threads that have waited longest go on.
+ * <p>All may wait until their sequence is <em>down</em>: it, its group or all groups have been
+ * silent for 20 seconds. Then only the three threads that have waited longest go on.
  *
  * <p>A sequence that is down may be back, and a draw has to find that out. So any other thread gets
  * a trial of one second. Trials hold database connections too, so while one has just failed, only
- * two run at a time, in different groups.
+ * two run at a time, in groups for which no other thread waits. A group that has had a trial lets
+ * the others go first.
  */
 final class WaitLimit<W extends WaitLimit.Waiter> {
     /** Longer than a node's restart, and shorter than HikariCP's wait for a connection. */
@@ -28,6 +29,12 @@ final class WaitLimit<W extends WaitLimit.Waiter> {
     static final int THREADS_MAX = 3;
     static final long TRIAL_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final int TRIALS_MAX = 2;
+
+    /** How long a group's failed trial keeps it from the next. It lets 20 groups take turns. */
+    private static final long TURN_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    /** The key of the silence that the answer of any group ends. */
+    private static final Object ALL = new Object();
 
     /** A thread that is blocked in a call to the cluster. */
     interface Waiter {
@@ -47,6 +54,10 @@ final class WaitLimit<W extends WaitLimit.Waiter> {
     private static final class Silence {
         long sinceNanos;
         long waitedNanos;
+        @Nullable Long trialFailedNanos;
+
+        /** For a sequence, the group that its last waiter has needed. */
+        @Nullable Object group;
 
         Silence(long now) {
             sinceNanos = now;
@@ -63,7 +74,7 @@ final class WaitLimit<W extends WaitLimit.Waiter> {
     boolean add(W waiter, long now) {
         forget(now);
         waiters.add(waiter);
-        waits(waiter, now, now);
+        waits(waiter, now);
         return !isDown(waiter, now) || !surplus(now).contains(waiter);
     }
 
@@ -74,44 +85,59 @@ final class WaitLimit<W extends WaitLimit.Waiter> {
     /** Notes that calls in the background have failed from this time until now. */
     void silentSince(W waiter, long sinceNanos, long now) {
         forget(now);
-        waits(waiter, sinceNanos, now);
+        Silence silence = silence(waiter.group(), now);
+        if (sinceNanos - silence.sinceNanos < 0) {
+            silence.sinceNanos = sinceNanos;
+        }
     }
 
-    /** Ends the silence of a sequence or a group, and returns whether that had lasted too long. */
-    boolean answered(Object key, long now) {
-        boolean wasDown = isTooLong(key, now);
+    /** Notes that the waiter's group has answered, and returns whether it was down. */
+    boolean groupAnswered(W waiter, long now) {
+        Object group = waiter.group();
+        boolean wasDown = isTooLong(group, now) || isTooLong(ALL, now);
         if (wasDown) {
             trialFailedNanos = null;
+            silences.values().removeIf(each -> group.equals(each.group));
         }
-        silences.remove(key);
+        silences.remove(group);
+        silences.remove(ALL);
+        return wasDown;
+    }
+
+    /** Notes that the waiter has got its id, and returns whether its sequence was down. */
+    boolean answered(W waiter, long now) {
+        boolean wasDown = isDown(waiter, now);
+        groupAnswered(waiter, now);
+        silences.remove(waiter.sequence());
         return wasDown;
     }
 
     /** Returns the waiters that must fail now. Call it several times a second while any wait. */
     List<W> surplus(long now) {
         for (W waiter : waiters) {
-            waits(waiter, now, now);
+            waits(waiter, now);
             if (hasHadTrial(waiter, now) && isDown(waiter, now)) {
                 trialFailedNanos = now;
+                silence(waiter.group(), now).trialFailedNanos = now;
             }
         }
 
         List<W> surplus = new ArrayList<>();
         Set<Object> awaited = new HashSet<>();
-        Set<Object> trials = new HashSet<>();
+        int trials = 0;
         int places = THREADS_MAX;
         for (W waiter : waiters) {
             if (!isDown(waiter, now)) {
                 continue;
             }
             int threads = waiter.threads();
-            boolean alone = awaited.add(waiter.sequence()) && threads == 1;
+            boolean alone = awaited.add(waiter.group()) && threads == 1;
             if (threads <= places) {
                 places -= threads;
             } else if (hasHadTrial(waiter, now)) {
                 surplus.add(waiter);
             } else if (hasTrialJustFailed(now)
-                    && !(alone && trials.size() < TRIALS_MAX && trials.add(waiter.group()))) {
+                    && !(alone && hasTurn(waiter.group(), now) && trials++ < TRIALS_MAX)) {
                 surplus.add(waiter);
             }
         }
@@ -149,18 +175,27 @@ final class WaitLimit<W extends WaitLimit.Waiter> {
         silences.values().removeIf(each -> now - each.waitedNanos > SILENCE_NANOS);
     }
 
-    private void waits(W waiter, long sinceNanos, long now) {
-        for (Object key : List.of(waiter.sequence(), waiter.group())) {
-            Silence silence = silences.computeIfAbsent(key, unseen -> new Silence(now));
-            silence.waitedNanos = now;
-            if (sinceNanos - silence.sinceNanos < 0) {
-                silence.sinceNanos = sinceNanos;
-            }
-        }
+    private void waits(W waiter, long now) {
+        silence(waiter.sequence(), now).group = waiter.group();
+        silence(waiter.group(), now);
+        silence(ALL, now);
+    }
+
+    private Silence silence(Object key, long now) {
+        Silence silence = silences.computeIfAbsent(key, unseen -> new Silence(now));
+        silence.waitedNanos = now;
+        return silence;
+    }
+
+    private boolean hasTurn(Object group, long now) {
+        Long failedNanos = silence(group, now).trialFailedNanos;
+        return failedNanos == null || now - failedNanos >= TURN_NANOS;
     }
 
     private boolean isDown(W waiter, long now) {
-        return isTooLong(waiter.sequence(), now) || isTooLong(waiter.group(), now);
+        return isTooLong(waiter.sequence(), now)
+                || isTooLong(waiter.group(), now)
+                || isTooLong(ALL, now);
     }
 
     private boolean isTooLong(Object key, long now) {

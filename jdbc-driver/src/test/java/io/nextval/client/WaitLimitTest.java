@@ -66,9 +66,55 @@ final class WaitLimitTest {
         arrive("lost 1", 3);
         pass(200);
         answer("healthy");
-        assertThat(arrive("lost 2", 5)).hasSize(1);
+        arrive("lost 2", 5);
         pass(10);
         assertThat(waiting).hasSize(3);
+    }
+
+    /** Otherwise the threads that have queued at the pool would block it for as long again. */
+    @Test
+    void aFurtherGroupGetsOnlyATrialWhileNoneAnswers() {
+        arrive("orders", 3);
+        pass(200);
+        assertThat(arrive("visits", 5)).hasSize(1);
+        pass(10);
+        assertThat(waiting).hasSize(3);
+    }
+
+    /** A slot that is on its way to a lost group causes this. */
+    @Test
+    void aSequenceCanBeDownWhileItsGroupAnswers() {
+        arrive("orders 1", 10);
+        for (int i = 0; i < 20; i++) {
+            answer("orders 2");
+            pass(10);
+        }
+        assertThat(waiting).hasSize(3);
+    }
+
+    @Test
+    void oneAnswerOfAGroupThatWasDownFreesAllItsSequences() {
+        arrive("lost", 3);
+        arrive("orders 1", 1);
+        pass(210);
+        assertThat(answer("orders 2")).isTrue();
+        pass(1);
+        assertThat(arrive("orders 1", 10)).hasSize(10);
+    }
+
+    @Test
+    void aGroupThatIsBackGetsItsTurnBesideBusyLostOnes() {
+        arrive("lost", 3);
+        pass(200);
+        int trials = 0;
+        for (int tick = 0; tick < 300; tick++) {
+            for (int group = 0; group < 8; group++) {
+                arrive("lost" + group, 1);
+            }
+            trials += arrive("last", 1).size();
+            pass(1);
+        }
+        assertThat(trials).isGreaterThanOrEqualTo(2);
     }
 
     @ParameterizedTest
@@ -93,6 +139,7 @@ final class WaitLimitTest {
     void aLostGroupDoesNotLimitTheSequencesOfOthers() {
         arrive("lost", 10);
         pass(200);
+        answer("healthy");
         arrive("healthy", 10);
         pass(150);
         assertThat(waiting).hasSize(13);
@@ -153,8 +200,7 @@ final class WaitLimitTest {
     }
 
     private boolean answer(String sequence) {
-        limit.answered(new Waiter(-1, sequence, now, 1).group(), now);
-        return limit.answered(sequence, now);
+        return limit.answered(new Waiter(-1, sequence, now, 1), now);
     }
 
     private void leaveUnanswered() {

@@ -23,6 +23,7 @@ import java.util.concurrent.locks.ReentrantLock;
  */
 public final class ClusterSession {
     private static final int DRAWN_MAX = 100_000;
+    private static final String SEVERAL = " FROM generate_series(1, ?)";
 
     private final ClusterDriver driver;
     private final RoutingUrl url;
@@ -96,19 +97,17 @@ public final class ClusterSession {
     }
 
     /**
-     * Draws {@code count} numbers, in one round trip per 100,000. A reserve gives them one by one,
-     * because the statement for several may have to be compiled during an outage.
+     * Draws {@code count} numbers, in one round trip per 100,000. For a reserve, it takes the
+     * statement that is already compiled, because compiling fails during an outage.
      */
     long[] next(GlobalName sequence, int count, Interruptible by) throws SQLException {
         String one = "SELECT nextval(" + sequence.literal() + ')';
-        return drawing(
-                one,
-                () ->
-                        next(
-                                one,
-                                count,
-                                count == 1 || driver.servesFromReserve(open(), sequence, one),
-                                by));
+        return drawing(one, () -> next(one, count, isOneByOne(sequence, one, count), by));
+    }
+
+    private boolean isOneByOne(GlobalName sequence, String one, int count) throws SQLException {
+        return driver.servesFromReserve(open(), sequence, one)
+                || (count == 1 && !driver.servesFromReserve(open(), sequence, one + SEVERAL));
     }
 
     private long[] next(String one, int count, boolean oneByOne, Interruptible by)
@@ -117,7 +116,7 @@ public final class ClusterSession {
         int done = 0;
         while (done < count) {
             int piece = Math.min(count - done, DRAWN_MAX);
-            String sql = oneByOne ? one : one + " FROM generate_series(1, ?)";
+            String sql = oneByOne ? one : one + SEVERAL;
             try (PreparedStatement statement = by.started(open().prepareStatement(sql))) {
                 if (!oneByOne) {
                     statement.setInt(1, piece);

@@ -17,8 +17,8 @@ public interface ClusterDriver {
             throws SQLException;
 
     /**
-     * Returns whether a connection of {@link #connect} can run {@code sql}, which draws one value
-     * of the sequence, without the cluster.
+     * Returns whether a connection of {@link #connect} can run {@code sql}, which draws values of
+     * the sequence, without the cluster.
      */
     boolean servesFromReserve(Connection cluster, GlobalName sequence, String sql)
             throws SQLException;

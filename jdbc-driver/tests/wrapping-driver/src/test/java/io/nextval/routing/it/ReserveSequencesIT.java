@@ -120,7 +120,8 @@ final class ReserveSequencesIT {
                                                 > 1_800);
 
                 relay.mode(ClientRelay.Mode.CUT);
-                insertBatch(insert, 10);
+                insertBatch(insert, 9);
+                insertBatch(insert, 1);
             }
             assertThat(Numbers.of(connection, "SELECT count(*) FROM orders"))
                     .containsExactly(1_010L);
