@@ -128,6 +128,9 @@ final class ExistingApplicationIT {
             assertGlobalIds("owners", "owners_id_seq");
             assertGlobalIds("pets", "pets_seq");
 
+            Path ids = directory.resolve("clinic.ids");
+            Files.writeString(
+                    ids, Files.readString(ids).replaceAll("(?m)^# (sequence|columns) =", "$1 ="));
             assertThat(shell(block("6. Back up the cluster", "sh")))
                     .contains("owners_id_seq", "pets_seq");
 
