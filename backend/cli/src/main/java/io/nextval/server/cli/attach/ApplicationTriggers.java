@@ -41,9 +41,14 @@ final class ApplicationTriggers {
             "SELECT routine_name, routine_definition FROM information_schema.routines WHERE routine_schema <> 'sys'";
 
     /** Matches a comment, or as group 1 a text in quotes, in which the marks begin none. */
-    private static final Pattern COMMENT =
-            Pattern.compile(
-                    "(?s)('[^']*+'|\"[^\"]*+\"|(\\$\\w*+\\$).*?\\2)|--\\s[^\\n]*+|/\\*(?!M?!).*?\\*/");
+    private static final String COMMENT =
+            "(?s)(%s|\"[^\"]*+\"|`[^`]*+`|(\\$\\w*+\\$).*?\\2)|(?:%s)[^\\n]*+|/\\*(?!M?!).*?\\*/";
+
+    private static final String ESCAPED_TEXT = "'(?:[^'\\\\]++|\\\\.)*+'";
+    private static final Pattern STANDARD_COMMENT =
+            Pattern.compile(COMMENT.formatted("\\b[eE]" + ESCAPED_TEXT + "|'[^']*+'", "--"));
+    private static final Pattern MYSQL_COMMENT =
+            Pattern.compile(COMMENT.formatted(ESCAPED_TEXT, "--(?=\\s)|#"));
 
     private static final Pattern CALL =
             Pattern.compile(
@@ -98,11 +103,13 @@ final class ApplicationTriggers {
         return sources;
     }
 
-    private static String withCalled(String source, Map<String, String> routines) {
+    private String withCalled(String source, Map<String, String> routines) {
+        Pattern comment =
+                subject.dialect() instanceof MySqlDialect ? MYSQL_COMMENT : STANDARD_COMMENT;
         List<String> sources = new ArrayList<>(List.of(source));
         Set<String> seen = new HashSet<>();
         for (int i = 0; i < sources.size(); i++) {
-            sources.set(i, COMMENT.matcher(sources.get(i)).replaceAll("$1 "));
+            sources.set(i, comment.matcher(sources.get(i)).replaceAll("$1 "));
             for (Matcher call = CALL.matcher(sources.get(i)); call.find(); ) {
                 String name = call.group(call.group(1) == null ? 2 : 1).toLowerCase(Locale.ROOT);
                 if (routines.containsKey(name) && seen.add(name)) {
@@ -186,10 +193,13 @@ final class ApplicationTriggers {
                 || (ALL_COLUMNS.matcher(rest).find() && find(readsTable, rest));
     }
 
-    /** Whether it sets a column of NEW, or updates it in this table or in one named at run time. */
+    /**
+     * Whether it sets the column in a row, which may be a copy of NEW, or updates it in this table
+     * or in one named at run time.
+     */
     private boolean assigns(String source, Field field) {
         String ofNew =
-                "(;|\\b(BEGIN|THEN|ELSE|LOOP|SET|SET\\s[^;]*?,))\\s*NEW\\.%1$s\\s*:?=|\\bINTO\\s+(STRICT\\s+)?([^\\s,;]+\\s*,\\s*)*NEW\\.%1$s|\\bNEW\\s*:?=[^;]*%1$s";
+                "(;|\\b(BEGIN|THEN|ELSE|LOOP|SET|SET\\s[^;]*?,))\\s*NEW\\.%1$s\\s*:?=|(;|\\b(BEGIN|LOOP))\\s*\\w+\\.%1$s\\s*=|\\.%1$s\\s*:=|\\bINTO\\s+(STRICT\\s+)?([^\\s,;]+\\s*,\\s*)*NEW\\.%1$s|\\bNEW\\s*:?=[^;]*%1$s";
         String ofTable =
                 "\\bUPDATE\\s+(ONLY\\s+|OR\\s+\\w+\\s+)?(\\S+\\.)?(%2$s|[%%'])[^;]*?\\bSET\\s*(([^;]*?,\\s*)?%1$s\\s*=|\\([^)]*%1$s)";
         String table = name(subject.catalog().relation().name());

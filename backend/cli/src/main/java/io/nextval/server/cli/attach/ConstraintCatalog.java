@@ -31,7 +31,7 @@ final class ConstraintCatalog {
             tables AS (SELECT to_regclass(%1$s) AS oid UNION SELECT relid FROM pg_partition_tree(to_regclass(%1$s))) \
             SELECT conname, CASE WHEN contype = 'x' THEN 'EXCLUSION' WHEN contype = 'f' OR 0 = ANY (conkey) OR EXISTS (SELECT 1 \
             FROM pg_depend JOIN pg_proc p ON p.oid = refobjid AND refclassid = to_regclass('pg_proc') \
-            WHERE objid = c.oid AND provolatile <> 'i') THEN 'OPAQUE' ELSE 'CONDITION' END, \
+            WHERE objid = c.oid AND (provolatile <> 'i' OR cardinality(conkey) > 1)) THEN 'OPAQUE' ELSE 'CONDITION' END, \
             CASE WHEN 0 = ANY (conkey) THEN quote_ident(%2$s) WHEN contype = 'f' THEN split_part(pg_get_constraintdef(c.oid), ' REFERENCES ', 1) \
             WHEN conrelid = 0 THEN regexp_replace(pg_get_expr(conbin, 0), '\\mVALUE\\M', quote_ident(%2$s), 'g') ELSE pg_get_expr(conbin, conrelid) END \
             FROM pg_constraint c WHERE contype IN ('c', 'f', 'x') AND conparentid = 0 \

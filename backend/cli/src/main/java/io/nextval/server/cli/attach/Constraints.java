@@ -36,6 +36,13 @@ final class Constraints {
     private static final Pattern NULL_TEST =
             Pattern.compile("(?iU)(\\w++|\"[^\"]++\"|`[^`]++`)\\s++IS\\s++(?:NOT\\s++)?NULL\\b");
 
+    /** Matches a column (1) or a text (2), with the cast or character set that a server adds. */
+    private static final Pattern DECORATED =
+            Pattern.compile(
+                    "\\((\\w++)\\)::text\\b|(?:\\b_\\w++)?('[^']*+')(?:::(?:character varying|[\\w.\"]++))?");
+
+    private static final Pattern IN_ARRAY =
+            Pattern.compile("= ANY \\((?:ARRAY\\[([^]]*+)]|\\(ARRAY\\[([^]]*+)]\\)::text\\[])\\)");
     private static final Pattern ANY_NULL_TEST = Pattern.compile("(?i)\\bNULL\\b");
 
     /** Matches what can turn an unknown value into a known one. */
@@ -159,19 +166,44 @@ final class Constraints {
         }
     }
 
-    /** The columns of the description are left to the trial on a final row, which has them set. */
+    /**
+     * Returns whether a final row in some state may refuse the number. The series, the date and the
+     * columns of {@code touch} are left to the trial on a final row, which has them set.
+     */
     private boolean mayRefuse(String sql, String number) throws SQLException {
         Set<Field> others = new HashSet<>(subject.catalog().mentioned(sql));
         others.removeIf(field -> !isOther(quoted(field)));
         others.removeAll(subject.counterFields());
         others.removeAll(
-                subject.catalog()
-                        .mentioned(
-                                subject.isFinal()
-                                        + ' '
-                                        + Objects.toString(subject.columns().touch(), "")));
-        return !others.isEmpty()
-                && !results(withoutNullTests(sql), number, unknownRow).contains(TRUE);
+                subject.catalog().mentioned(Objects.toString(subject.columns().touch(), "")));
+        if (others.isEmpty() || results(withoutNullTests(sql), number, unknownRow).contains(TRUE)) {
+            return false;
+        }
+        return !subject.catalog().mentioned(subject.isFinal()).containsAll(others)
+                || !holdsForFinalRows(sql);
+    }
+
+    /** Whether no final row with a number can make the condition false. */
+    private boolean holdsForFinalRows(String sql) throws SQLException {
+        String numbered =
+                NULL_TEST
+                        .matcher(sql)
+                        .replaceAll(
+                                test ->
+                                        !subject.number()
+                                                        .equals(
+                                                                subject.catalog()
+                                                                        .field(test.group(1)))
+                                                ? "$0"
+                                                : test.group().matches("(?is).*\\sNOT\\s+NULL")
+                                                        ? "1 = 1"
+                                                        : "1 = 0");
+        String plain =
+                DECORATED
+                        .matcher(IN_ARRAY.matcher(numbered).replaceAll("IN ($1$2)"))
+                        .replaceAll("$1$2");
+        return Overlap.of(subject, '(' + subject.isFinal() + ") AND (NOT (" + plain + "))")
+                == Overlap.NONE;
     }
 
     private boolean isOfNumberAlone(String sql) {

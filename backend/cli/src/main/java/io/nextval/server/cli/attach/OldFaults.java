@@ -48,7 +48,9 @@ record OldFaults(Request request, CounterComparison comparison, Findings finding
         }
         if (!tables.get(0).beginsSwitch()) {
             ahead(comparison.ahead(), accepted.countersAhead());
-            boolean isFirst = !tables.stream().allMatch(TablePlan::isAttached);
+            boolean isFirst =
+                    !tables.stream().allMatch(TablePlan::isAttached)
+                            || tables.stream().anyMatch(TablePlan::takesOverUnnumbered);
             ahead(comparison.leftAhead(isFirst), accepted.countersAhead());
         }
     }

@@ -113,7 +113,8 @@ final class Privileges {
                             .formatted(String.join(", ", lacking)));
         }
         if (applies && isReplica()) {
-            findings.harms.add("the server is read-only, as a replica is. Connect to the primary");
+            findings.harms.add(
+                    "the server is a replica, or read-only as a replica is. Connect to the primary. If this is a promoted MySQL or MariaDB replica, run RESET REPLICA ALL on it");
         }
     }
 
@@ -133,8 +134,7 @@ final class Privileges {
 
     private boolean isReplica() throws SQLException {
         return subject.dialect() instanceof MySqlDialect
-                ? session.holds("@@global.read_only NOT IN ('0', 'OFF')")
-                        && PrimaryCheck.mySqlReplica(session.connection()) != null
+                ? PrimaryCheck.mySqlReplica(session.connection()) != null
                 : subject.dialect() instanceof PostgresDialect
                         && session.holds("pg_is_in_recovery()");
     }

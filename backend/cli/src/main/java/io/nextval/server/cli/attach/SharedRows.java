@@ -22,7 +22,9 @@ record SharedRows(Subject subject, Counters counters, Findings findings) {
      *
      * <p>With {@code --take-over-again}, this sequence may replace another, as in a copy.
      */
-    void checkOtherSequences(Request request) throws SQLException {
+    /** Returns whether another sequence certainly claims the same rows. */
+    boolean checkOtherSequences(Request request) throws SQLException {
+        boolean isCertain = false;
         String own = subject.columns().where();
         for (Map.Entry<String, String> other : subject.otherScopes().entrySet()) {
             String theirs = other.getValue();
@@ -41,6 +43,7 @@ record SharedRows(Subject subject, Counters counters, Findings findings) {
                         request.accepted().otherSequences(),
                         "--accept-other-sequences");
             } else if (overlap == Overlap.CERTAIN) {
+                isCertain = true;
                 String rows =
                         theirs.equals(TableDescription.ALL)
                                 ? "every row"
@@ -52,6 +55,7 @@ record SharedRows(Subject subject, Counters counters, Findings findings) {
                                 .formatted(other.getKey(), rows, replaces ? or : ""));
             }
         }
+        return isCertain;
     }
 
     private boolean exists(String sequence) throws SQLException {

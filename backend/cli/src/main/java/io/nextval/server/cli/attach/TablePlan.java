@@ -46,6 +46,7 @@ final class TablePlan {
 
     private final List<String> states = new ArrayList<>();
     private final List<String> summary = new ArrayList<>();
+    private boolean claimsOtherRows;
 
     TablePlan(
             Request request,
@@ -119,6 +120,11 @@ final class TablePlan {
     boolean isAttached() {
         return isInferred
                 || (subject.guard() != null && (subject.takeover() != null || counts.hasDrawn));
+    }
+
+    /** Whether the guard becomes strict before any row has got its number from the cluster. */
+    boolean takesOverUnnumbered() {
+        return isStrict && !wasStrict && !isInferred && !counts.hasDrawn;
     }
 
     boolean beginsSwitch() {
@@ -216,7 +222,7 @@ final class TablePlan {
 
         new Surroundings(subject, migration, request.accepted(), findings).check();
         SharedRows shared = new SharedRows(subject, counters, findings);
-        shared.checkOtherSequences(request);
+        claimsOtherRows = shared.checkOtherSequences(request);
         if (isGuardedWithKey()
                 && migration.changesGuard()
                 && subject.hasScope()
@@ -397,7 +403,7 @@ final class TablePlan {
                     KeySwitch.steps(subject, hasApplied || subject.hasKeyColumn()));
             findings.doubts.add(
                     "the table is being numbered without a key column, and its switch is not complete. Follow the steps above");
-        } else {
+        } else if (!claimsOtherRows) { // its statements would drop the other sequence's guard
             printWayBack();
         }
     }

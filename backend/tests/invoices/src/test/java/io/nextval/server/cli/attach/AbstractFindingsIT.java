@@ -229,6 +229,32 @@ abstract class AbstractFindingsIT extends AbstractTakeoverIT {
     }
 
     @Test
+    void reportsTheNumbersThatACopyHasIssuedBeforeTheGuardBecomesStrict() throws Exception {
+        Site site = site("staged_later");
+        Site staging = sibling(site);
+        site.insertOld("acme", 1);
+        staging.insertOld("acme", 1);
+        site.apply(YEARLY);
+        staging.apply("--accept-old-numbers");
+        staging.insertDue();
+        staging.number();
+        assertThat(site.run(1, "attach", site.invoice("--apply", "--strict-guard")))
+                .contains("the next number is 3, but the last row has INV-2026-1");
+    }
+
+    @Test
+    void aConstraintThatAllowsANumberInOnlySomeFinalStatesNeedsAcceptance() throws Exception {
+        Site site =
+                site(
+                        "some_states",
+                        "code varchar(40), CONSTRAINT few CHECK (code IS NULL OR status IN ('open', 'paid'))");
+        site.insertOld("acme", 1);
+        assertThat(site.run(1, "attach", site.invoice(YEARLY, WHEN)))
+                .contains("few may refuse the number");
+        site.run(0, "attach", site.invoice(YEARLY, "--when=status IN ('paid', 'open')"));
+    }
+
+    @Test
     void aConstraintThatTheRowsDoNotDecideNeedsAcceptance() throws Exception {
         Site site =
                 site(

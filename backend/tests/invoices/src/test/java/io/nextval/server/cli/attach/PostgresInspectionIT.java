@@ -11,6 +11,7 @@ import io.nextval.testkit.Sql;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -102,6 +103,25 @@ final class PostgresInspectionIT extends AttachFixture {
         site.audit(0);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"--\n", "----------\n", "--today\n", "/* it's */", "PERFORM E'\\'--';"})
+    void noCommentHidesAStatement(String comment) throws Exception {
+        String events = "BEFORE UPDATE ON invoice FOR EACH ROW";
+        String body =
+                comment + "NEW.issued_on := now();" + comment + "INSERT INTO archive SELECT NEW.*";
+        Site site = withTrigger(events, body);
+        assertThat(site.run(1, "attach", site.invoice(YEARLY)))
+                .contains("own sets issued_on", "own copies rows");
+    }
+
+    @Test
+    void findsAnAssignmentInARoutineThatGetsTheRow() throws Exception {
+        Site site = withTrigger("BEFORE UPDATE ON invoice FOR EACH ROW", "RETURN stamp(NEW)");
+        site.execute(
+                "CREATE FUNCTION stamp(i invoice) RETURNS invoice LANGUAGE plpgsql AS 'BEGIN i.issued_on := now(); RETURN i; END'");
+        assertThat(site.run(1, "attach", site.invoice(YEARLY))).contains("own sets issued_on");
+    }
+
     @Test
     void runsNoTriggerOnAMadeUpRow() throws Exception {
         Site site = site("lasting");
@@ -141,6 +161,7 @@ final class PostgresInspectionIT extends AttachFixture {
             ALTER TABLE invoice ADD CONSTRAINT once EXCLUDE (coalesce(code, '') WITH =) # once can refuse a second row
             CREATE TABLE form (code text PRIMARY KEY); ALTER TABLE invoice ADD FOREIGN KEY (code) REFERENCES form # cannot be evaluated
             CREATE FUNCTION ok(text) RETURNS bool LANGUAGE sql AS 'SELECT true'; ALTER TABLE invoice ADD CHECK (ok(code)) # cannot be evaluated
+            CREATE FUNCTION ok(text, text) RETURNS bool IMMUTABLE LANGUAGE sql AS 'SELECT true'; ALTER TABLE invoice ADD CHECK (ok(status, code)) # cannot be evaluated
             CREATE RULE frozen AS ON UPDATE TO invoice DO INSTEAD NOTHING # the rule frozen replaces writes
             ALTER TABLE invoice ALTER code TYPE varchar(8) # too short
             """)
