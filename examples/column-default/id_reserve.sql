@@ -34,6 +34,7 @@
 BEGIN;
 SET LOCAL client_min_messages = warning;
 SET LOCAL lock_timeout = '1s';
+SELECT count(*) = 0 AS dblink_is_new FROM pg_catalog.pg_extension WHERE extname = 'dblink' \gset
 CREATE EXTENSION IF NOT EXISTS dblink;
 -- Some ORMs take a default whose text contains "nextval" for that of a serial column.
 CREATE SCHEMA IF NOT EXISTS id_reserve;
@@ -58,11 +59,14 @@ FROM unnest(string_to_array(:'hosts', ','), string_to_array(:'ports', ','))
      WITH ORDINALITY AS node (host, port, number) \gexec
 
 -- Logs in to each node. This comes before any statement that locks what an INSERT needs, and a
--- failure rolls back to the former settings.
+-- failure rolls back to the former settings. The connections stay open, under the names that ask_node
+-- gives them, and id_reserve.answered lists their servers.
 SET LOCAL statement_timeout = '5s';
+SET LOCAL id_reserve.answered = '';
 SELECT format($check$ DO $$ DECLARE detail text; BEGIN
-  PERFORM %1$s.dblink_connect(%2$L), %1$s.dblink_disconnect();
-  SET LOCAL id_reserve.answered = on;
+  PERFORM %1$s.dblink_connect('id_reserve ' || oid, srvname) FROM pg_foreign_server WHERE srvname = %2$L;
+  PERFORM set_config('id_reserve.answered',
+                     ltrim(current_setting('id_reserve.answered') || ' ' || %2$L), true);
 EXCEPTION WHEN connection_exception OR query_canceled THEN
   GET STACKED DIAGNOSTICS detail = PG_EXCEPTION_DETAIL;
   IF detail ~ 'authentication failed for user' THEN RAISE; END IF;
@@ -71,7 +75,7 @@ END $$ $check$, extnamespace::regnamespace, 'id_reserve_' || number, number)
 FROM pg_extension, generate_subscripts(string_to_array(:'hosts', ','), 1) AS number
 WHERE extname = 'dblink' \gexec
 SELECT $fail$ DO $$ BEGIN RAISE 'no Nextval node has answered' USING ERRCODE = 'NV001'; END $$ $fail$
-WHERE current_setting('id_reserve.answered', true) IS DISTINCT FROM 'on' \gexec
+WHERE current_setting('id_reserve.answered') = '' \gexec
 SET LOCAL statement_timeout TO DEFAULT;
 
 -- All sessions share these variables. They are sequences, so that they outlast a rollback.
@@ -80,7 +84,7 @@ CREATE SEQUENCE IF NOT EXISTS id_reserve.outage MINVALUE 0 MAXVALUE 1;
 
 -- From PostgreSQL 16 on, dblink ignores connect_timeout, and a login to a frozen node never ends.
 -- A function cannot set a timeout for itself, so a second session of this database tries the login
--- first. Only a timeout is an error here, because the caller's own login reports the others.
+-- first. It ignores any failure of that login but a timeout, because the caller's own login reports it.
 CREATE OR REPLACE FUNCTION id_reserve.probe(dblink regnamespace, server text) RETURNS void
 LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
 DECLARE
@@ -89,14 +93,21 @@ DECLARE
     FROM json_each_text(json_build_object(
       'host', coalesce(nullif(socket, ''), 'localhost'), 'port', current_setting('port'),
       'dbname', current_database(), 'user', current_user, 'options', '-c statement_timeout=2s'));
+  detail text;
 BEGIN
   EXECUTE format('SELECT %s.dblink_exec($1, $2)', dblink) USING loopback, 'DO ' || quote_literal(
     format('BEGIN PERFORM %s.dblink_connect(%L); EXCEPTION WHEN OTHERS THEN NULL;'
            ' WHEN query_canceled THEN RAISE connection_failure USING MESSAGE = %L; END',
            dblink, server, 'the node has not answered a login in time'));
 EXCEPTION WHEN sqlclient_unable_to_establish_sqlconnection THEN
+  GET STACKED DIAGNOSTICS detail = PG_EXCEPTION_DETAIL;
+  -- Other trial logins may hold the last slots, above all while a node is frozen. The caller retries.
+  IF detail ~ 'too many clients|connection slots' THEN
+    RAISE connection_failure USING DETAIL = detail,
+      MESSAGE = 'max_connections of this database leaves no connection for a trial login';
+  END IF;
   RAISE WARNING 'role % cannot open a local connection, so a frozen Nextval node would block this'
-    ' session; see docs/develop/column-default.md', current_user;
+    ' session; see docs/develop/column-default.md', current_user USING DETAIL = detail;
 END $$;
 
 -- Runs a statement on one node, and returns its row, or NULL if it has none. The session keeps the
@@ -170,6 +181,8 @@ BEGIN
         GET STACKED DIAGNOSTICS failure = MESSAGE_TEXT, detail = PG_EXCEPTION_DETAIL;
     END;
     IF detail ~ 'authentication failed for user' THEN
+      -- A node delays each refusal, so the waiting inserts would fill the application's pool.
+      PERFORM setval('id_reserve.outage', 1);
       RAISE SQLSTATE '28P01' USING MESSAGE = 'Nextval has refused the credentials', DETAIL = detail,
         HINT = 'Run id_reserve.sql again with the current ones.';
     END IF;
@@ -190,22 +203,51 @@ EXCEPTION WHEN query_canceled THEN
   RAISE;
 END $$;
 
--- The reserve -------------------------------------------------------------------------------------
--- Each sequence of the cluster that a column here has used. Its name is the comment of its tickets,
--- so that a dump of the schema has it, and logical replication has no table to publish.
-CREATE OR REPLACE VIEW id_reserve.sequences AS
-SELECT c.oid::regclass AS tickets,
-       obj_description(c.oid, 'pg_class')::jsonb ->> 'schema' AS schema_name,
-       obj_description(c.oid, 'pg_class')::jsonb ->> 'name' AS sequence_name,
-       ARRAY(SELECT format('%s.%I', a.attrelid::regclass, a.attname)
-             FROM pg_depend d
-             JOIN pg_attrdef f ON d.classid = 'pg_attrdef'::regclass AND d.objid = f.oid
-             JOIN pg_attribute a ON a.attrelid = f.adrelid AND a.attnum = f.adnum
-             WHERE d.refclassid = 'pg_class'::regclass AND d.refobjid = c.oid
-             ORDER BY 1) AS columns
-FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace
-WHERE n.nspname = 'id_reserve' AND c.relkind = 'S' AND starts_with(c.relname, 'tickets_');
+-- The check of a second run -----------------------------------------------------------------------
+-- A second run discards the reserves, so the new settings must yield ids, and only unused ones.
+-- This uses the open connections, because the trial login of ask would see the former settings.
+DO $$
+DECLARE
+  servers text[] := string_to_array(current_setting('id_reserve.answered'), ' ');
+  target record;
+  highest numeric;
+  drawn bigint;
+BEGIN
+  IF to_regclass('id_reserve.sequences') IS NULL THEN RETURN; END IF;
+  FOR target IN
+    SELECT format('%I.%I', s.schema_name, s.sequence_name) AS sequence, shown,
+           c.oid::regclass AS table_name, a.attname AS column_name
+    FROM id_reserve.sequences s CROSS JOIN unnest(s.columns) AS shown
+    JOIN pg_attribute a ON a.atthasdef AND format('%s.%I', a.attrelid::regclass, a.attname) = shown
+    JOIN pg_class c ON c.oid = a.attrelid AND c.relkind IN ('r', 'p') AND c.relpersistence <> 't'
+    JOIN pg_type t ON t.oid = a.atttypid AND t.typcategory = 'N'
+  LOOP
+    -- As in check_column, the draw comes second.
+    EXECUTE format('SELECT max(%I) FROM %s', target.column_name, target.table_name) INTO highest;
+    LOOP
+      BEGIN
+        drawn := id_reserve.ask_node(servers[1], format('SELECT nextval(%L)', target.sequence),
+                                     'id bigint', '10 seconds') ->> 'id';
+        EXIT;
+      EXCEPTION WHEN connection_exception OR admin_shutdown OR internal_error OR SQLSTATE 'NV001' THEN
+        servers := servers[2:];
+        IF servers = '{}' THEN
+          RAISE 'no Nextval node has issued a value of sequence %: %', target.sequence, SQLERRM
+          USING ERRCODE = 'NV001', HINT = 'Run this file again when the cluster has a quorum.';
+        END IF;
+      END;
+    END LOOP;
+    IF highest >= drawn THEN
+      RAISE 'column % has the id %, but sequence % is only at %',
+        target.shown, highest, target.sequence, drawn
+      USING ERRCODE = 'object_not_in_prerequisite_state',
+        HINT = 'Check the hosts, or move the sequence of that cluster above the id.';
+    END IF;
+  END LOOP;
+END $$;
 
+-- The reserve -------------------------------------------------------------------------------------
+-- An INSERT locks usable_blocks before sequences. This file keeps that order, to avoid a deadlock.
 CREATE UNLOGGED TABLE IF NOT EXISTS id_reserve.blocks (
   tickets regclass NOT NULL, first_ticket bigint NOT NULL, last_ticket bigint NOT NULL,
   first_id bigint NOT NULL, increment bigint NOT NULL,
@@ -221,6 +263,21 @@ SELECT b.* FROM id_reserve.blocks b
 WHERE b.server_start = pg_postmaster_start_time()
   AND b.tickets_file = pg_relation_filepath(b.tickets)
   AND b.generation = (SELECT last_value FROM id_reserve.generation WHERE log_cnt > 0);
+
+-- Each sequence of the cluster that a column here has used. Its name is the comment of its tickets,
+-- so that a dump of the schema has it, and logical replication has no table to publish.
+CREATE OR REPLACE VIEW id_reserve.sequences AS
+SELECT c.oid::regclass AS tickets,
+       obj_description(c.oid, 'pg_class')::jsonb ->> 'schema' AS schema_name,
+       obj_description(c.oid, 'pg_class')::jsonb ->> 'name' AS sequence_name,
+       ARRAY(SELECT format('%s.%I', a.attrelid::regclass, a.attname)
+             FROM pg_depend d
+             JOIN pg_attrdef f ON d.classid = 'pg_attrdef'::regclass AND d.objid = f.oid
+             JOIN pg_attribute a ON a.attrelid = f.adrelid AND a.attnum = f.adnum
+             WHERE d.refclassid = 'pg_class'::regclass AND d.refobjid = c.oid
+             ORDER BY 1) AS columns
+FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace
+WHERE n.nspname = 'id_reserve' AND c.relkind = 'S' AND starts_with(c.relname, 'tickets_');
 
 -- The recent successful refills, from which the rate of use follows.
 CREATE UNLOGGED TABLE IF NOT EXISTS id_reserve.refills (
@@ -272,7 +329,8 @@ BEGIN
   IF (SELECT NOT pg_try_advisory_xact_lock('pg_class'::regclass::integer, tableoid::integer)
       FROM id_reserve.outage WHERE last_value = 1) THEN
     RAISE SQLSTATE 'NV001' USING MESSAGE = format(
-      'the reserve of sequence %s is empty, and the Nextval cluster does not answer', sequence);
+      'the reserve of sequence %s is empty, and the Nextval cluster does not answer'
+      ' or refuses the credentials', sequence);
   END IF;
   RETURN id_reserve.ask(format('SELECT nextval(%L)', sequence), 'id bigint', '5 seconds') ->> 'id';
 END $$;
@@ -552,6 +610,15 @@ BEGIN
   END IF;
 END $$;
 
+-- Leaves an object to its owner alone. ALTER DEFAULT PRIVILEGES may have granted it to any role.
+CREATE OR REPLACE FUNCTION id_reserve.revoke_all(object text, acl aclitem[], owner oid) RETURNS void
+LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
+BEGIN
+  EXECUTE format('REVOKE ALL ON %s FROM PUBLIC%s CASCADE', object,
+                 (SELECT string_agg(DISTINCT ', ' || grantee::regrole::text, '')
+                  FROM aclexplode(acl) WHERE grantee NOT IN (0, owner)));
+END $$;
+
 -- Makes a column take its ids from a sequence of the cluster. The names are plain text, not SQL.
 CREATE OR REPLACE PROCEDURE id_reserve.take_over(
   table_name regclass, column_name text, sequence_name text, schema_name text DEFAULT 'public')
@@ -571,6 +638,8 @@ BEGIN
   EXECUTE format('CREATE SEQUENCE IF NOT EXISTS %s MINVALUE 5000000000000000000', counter);
   EXECUTE format('COMMENT ON SEQUENCE %s IS %L', counter,
                  jsonb_build_object('schema', schema_name, 'name', sequence_name));
+  PERFORM id_reserve.revoke_all('SEQUENCE ' || counter, relacl, relowner)
+  FROM pg_class WHERE oid = counter::regclass;
   EXECUTE format('GRANT USAGE, SELECT ON SEQUENCE %s TO PUBLIC', counter);
   SELECT * INTO STRICT source FROM id_reserve.sequences WHERE tickets = counter::regclass;
   CALL id_reserve.fill(source);
@@ -583,10 +652,26 @@ END $$;
 
 -- Privileges --------------------------------------------------------------------------------------
 -- Every role may take ids, and read what pg_dump reads. Only a superuser may refill or set up.
-REVOKE ALL ON ALL ROUTINES IN SCHEMA id_reserve FROM PUBLIC;
+DO $$ BEGIN
+  PERFORM id_reserve.revoke_all('SCHEMA id_reserve', nspacl, nspowner)
+  FROM pg_namespace WHERE nspname = 'id_reserve';
+  PERFORM id_reserve.revoke_all('TABLE ' || oid::regclass::text, relacl, relowner)
+  FROM pg_class WHERE relnamespace = 'id_reserve'::regnamespace AND relkind IN ('r', 'v', 'S');
+  PERFORM id_reserve.revoke_all('ROUTINE ' || oid::regprocedure::text, proacl, proowner)
+  FROM pg_proc WHERE pronamespace = 'id_reserve'::regnamespace;
+END $$;
+\if :dblink_is_new
+  -- This function lets its caller log in as any role that needs no password.
+  DO $$ BEGIN
+    PERFORM id_reserve.revoke_all('ROUTINE ' || p.oid::regprocedure::text, proacl, proowner)
+    FROM pg_proc p JOIN pg_extension ON extnamespace = pronamespace
+    WHERE extname = 'dblink' AND proname = 'dblink_connect_u';
+  END $$;
+\endif
 GRANT USAGE ON SCHEMA id_reserve TO PUBLIC;
 GRANT SELECT ON ALL TABLES IN SCHEMA id_reserve TO PUBLIC;
 GRANT SELECT ON ALL SEQUENCES IN SCHEMA id_reserve TO PUBLIC;
+SELECT format('GRANT USAGE ON SEQUENCE %s TO PUBLIC', tickets) FROM id_reserve.sequences \gexec
 GRANT UPDATE ON SEQUENCE id_reserve.last_id TO PUBLIC;
 GRANT EXECUTE ON FUNCTION id_reserve.next_id, id_reserve.draw_directly, id_reserve.next_ticket TO PUBLIC;
 COMMIT;

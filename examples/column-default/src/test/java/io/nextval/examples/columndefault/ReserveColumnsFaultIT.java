@@ -82,6 +82,39 @@ final class ReserveColumnsFaultIT {
         app.refuses("SELECT id_reserve.draw_directly('serials')", "42704", "does not count");
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"OLDEST", "NEWEST"})
+    void defaultPrivilegesDoNotReachTheReserve(Version version, @TempDir Path directory)
+            throws Exception {
+        Deployment deployment = deployments.start(version, directory, 1);
+        Server server = deployment.startServer("");
+        server.database("template1").execute("CREATE ROLE app LOGIN; CREATE ROLE \"A b\"");
+        for (String kind : List.of("SCHEMAS", "TABLES", "SEQUENCES", "FUNCTIONS")) {
+            server.database("template1")
+                    .execute(
+                            "ALTER DEFAULT PRIVILEGES GRANT ALL ON %s TO app, \"A b\", PUBLIC"
+                                    .formatted(kind));
+        }
+        Database shop = deployment.shop(server, "shop");
+        Database app = shop.as("app");
+
+        for (int run = 0; run < 2; run++) {
+            for (String statement :
+                    List.of(
+                            "SELECT id_reserve.ask('SELECT 1', 'one int')",
+                            "SELECT dblink_connect_u('id_reserve_1')",
+                            "DELETE FROM id_reserve.blocks",
+                            "SELECT setval('id_reserve.generation', 1)",
+                            "SELECT setval(tickets, 1) FROM id_reserve.sequences",
+                            "CREATE TABLE id_reserve.t ()")) {
+                app.refuses(statement, "42501", "permission denied");
+            }
+            assertThat(app.insert(app.idsLeft() + 1)).doesNotHaveDuplicates();
+            shop.execute("GRANT ALL ON ALL SEQUENCES IN SCHEMA id_reserve TO app");
+            deployment.install(shop);
+        }
+    }
+
     @Test
     void theSetUpRefusesWhatItCannotServe(@TempDir Path directory) throws Exception {
         Deployment deployment = deployments.start(Version.OLDEST, directory, 1);

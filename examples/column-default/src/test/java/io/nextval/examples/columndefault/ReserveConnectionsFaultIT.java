@@ -1,6 +1,7 @@
 package io.nextval.examples.columndefault;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.nextval.examples.harness.Run;
@@ -19,6 +20,7 @@ import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -122,20 +124,24 @@ final class ReserveConnectionsFaultIT {
         Database alice = shop.as("alice");
         alice.execute("ALTER ROLE postgres NOLOGIN");
 
-        Run run = server.attempt(deployment.installation(alice, ""));
+        deployment.install(alice);
+        Run run = server.attempt("psql -X -U alice -c 'CALL id_reserve.refill()' shop");
 
         assertThat(run.exitCode()).as(run.errors()).isZero();
-        assertThat(run.errors()).contains("role postgres cannot open a local connection");
+        assertThat(run.errors())
+                .contains(
+                        "role postgres cannot open a local connection", "not permitted to log in");
         assertThat(alice.insert(alice.idsLeft() + 1)).doesNotHaveDuplicates();
     }
 
     @Test
-    void aWrongPasswordIsNoOutageAndLeavesTheFormerSettings(@TempDir Path directory)
+    void aWrongPasswordLeavesTheFormerSettingsOrCountsAsAnOutage(@TempDir Path directory)
             throws Exception {
         Deployment deployment = deployments.start(Version.NEWEST, directory, 1);
         Server server = deployment.startServer("");
         Database shop = deployment.shop(server, "shop");
         deployment.onCluster(
+                "CREATE USER idle PASSWORD 'a-long-secret'",
                 "CREATE USER shard PASSWORD 'a-long-secret'",
                 "GRANT USAGE ON SEQUENCE order_ids TO shard");
         deployment.requirePasswords();
@@ -155,6 +161,119 @@ final class ReserveConnectionsFaultIT {
         shop.refuses(
                 "INSERT INTO orders DEFAULT VALUES", "28P01", "password authentication failed");
         shop.refuses("CALL id_reserve.refill()", "28P01", "password authentication failed");
-        assertThat(shop.number("SELECT last_value FROM id_reserve.outage")).isZero();
+        try (Session waiting = shop.connect()) {
+            waiting.execute(
+                    "SELECT pg_advisory_lock('pg_class'::regclass::int, 'id_reserve.outage'::regclass::int)");
+            shop.refuses("INSERT INTO orders DEFAULT VALUES", "NV001", "refuses the credentials");
+        }
+
+        server.run(right);
+        Run idle =
+                server.attempt(
+                        deployment.installation(shop, "-v user=idle -v password=a-long-secret"));
+
+        assertThat(idle.exitCode()).isNotZero();
+        assertThat(idle.errors()).contains("order_ids");
+        assertThat(shop.idsLeft()).as("after a run without USAGE").isGreaterThanOrEqualTo(1000);
+        shop.refill();
+    }
+
+    @Test
+    void aSecondRunWithoutAQuorumKeepsTheReserve(@TempDir Path directory) throws Exception {
+        Deployment deployment = deployments.start(Version.NEWEST, directory, 3);
+        Database shop = deployment.shop(deployment.startServer(""), "shop");
+        // Without a quorum, a node accepts only the users that it knows.
+        deployment.onCluster(
+                "CREATE USER shard PASSWORD 'a-long-secret'",
+                "GRANT USAGE ON SEQUENCE order_ids TO shard");
+        String installation = deployment.installation(shop, "-v user=shard");
+        shop.server().run(installation);
+        deployment.cluster().killTogether(deployment.cluster().nodes().subList(1, 3));
+
+        Run run = shop.server().attempt(installation);
+
+        assertThat(run.exitCode()).isNotZero();
+        assertThat(run.errors()).contains("no Nextval node has issued a value");
+        assertThat(shop.insert(1000)).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void aSecondRunRefusesAClusterThatWouldRepeatIds(
+            @TempDir Path directory, @TempDir Path otherDirectory) throws Exception {
+        Deployment deployment = deployments.start(Version.NEWEST, directory, 1);
+        Deployment other = deployments.start(Version.NEWEST, otherDirectory, 1);
+        other.onCluster("CREATE SEQUENCE order_ids");
+        Database shop = deployment.shop(deployment.startServer(""), "shop");
+        List<Long> ids = new ArrayList<>(shop.insert(500));
+
+        Run run = shop.server().attempt(other.installation(shop, ""));
+
+        assertThat(run.exitCode()).isNotZero();
+        assertThat(run.errors()).contains("column public.orders.id has the id 501");
+        assertThat(shop.idsLeft()).isEqualTo(500);
+        ids.addAll(shop.insert(501));
+        assertThat(ids).doesNotHaveDuplicates();
+
+        // The move must not depend on the former cluster.
+        other.onCluster("SELECT setval('order_ids', 5000)");
+        deployment.cluster().nodes().get(0).pause();
+        other.install(shop);
+        deployment.cluster().nodes().get(0).resume();
+        assertThat(shop.insert(1)).allMatch(id -> id > 5000);
+    }
+
+    @Test
+    void aSecondRunDoesNotDeadlockWithADirectDraw(@TempDir Path directory) throws Exception {
+        Deployment deployment = deployments.start(Version.OLDEST, directory, 1);
+        Database shop = deployment.shop(deployment.startServer(""), "shop");
+        shop.insert(shop.idsLeft());
+        try (Session session = shop.connect()) {
+            // An INSERT takes this lock first.
+            session.execute("BEGIN; SELECT FROM id_reserve.usable_blocks");
+            session.execute("SET lock_timeout = '100ms'; SET statement_timeout = '60s'");
+            Future<Run> run =
+                    pool.submit(() -> shop.server().attempt(deployment.installation(shop, "")));
+
+            session.execute(
+                    """
+                    DO $$ BEGIN
+                      WHILE NOT EXISTS (SELECT FROM pg_locks WHERE NOT granted) LOOP
+                        PERFORM pg_sleep(0.01);
+                      END LOOP;
+                      INSERT INTO orders DEFAULT VALUES;
+                    END $$;
+                    COMMIT""");
+
+            assertThat(run.get().errors()).doesNotContain("deadlock");
+        }
+    }
+
+    @Test
+    void aLoginNeedsAFreeConnectionForItsTrial(@TempDir Path directory) throws Exception {
+        Deployment deployment = deployments.start(Version.NEWEST, directory, 1);
+        Database shop = deployment.shop(deployment.startServer("-c max_connections=8"), "shop");
+        shop.insert(shop.idsLeft());
+        List<Session> others = new ArrayList<>();
+        try (Session session = shop.connect()) {
+            String sessions =
+                    "SELECT count(*) FROM pg_stat_activity WHERE backend_type = 'client backend'";
+            await().until(() -> session.number(sessions) == 1);
+            try {
+                while (others.size() < 7) {
+                    others.add(shop.connect());
+                }
+                assertThatThrownBy(() -> session.insert(1))
+                        .hasMessageContaining("too many clients")
+                        .isInstanceOfSatisfying(
+                                SQLException.class,
+                                e -> assertThat(e.getSQLState()).isEqualTo("NV001"));
+            } finally {
+                for (Session other : others) {
+                    other.close();
+                }
+            }
+
+            assertThat(session.insert(1)).hasSize(1);
+        }
     }
 }
