@@ -104,12 +104,16 @@ final class ApplicationTriggers {
     }
 
     private String withCalled(String source, Map<String, String> routines) {
-        Pattern comment =
-                subject.dialect() instanceof MySqlDialect ? MYSQL_COMMENT : STANDARD_COMMENT;
+        boolean isMySql = subject.dialect() instanceof MySqlDialect;
         List<String> sources = new ArrayList<>(List.of(source));
         Set<String> seen = new HashSet<>();
         for (int i = 0; i < sources.size(); i++) {
-            sources.set(i, comment.matcher(sources.get(i)).replaceAll("$1 "));
+            String text = sources.get(i);
+            String code =
+                    (isMySql ? MYSQL_COMMENT : STANDARD_COMMENT).matcher(text).replaceAll("$1 ");
+            // MySQL's catalog drops the escapes of quotes, so what looks like a comment may be
+            // code.
+            sources.set(i, isMySql ? code + ";\n" + text : code);
             for (Matcher call = CALL.matcher(sources.get(i)); call.find(); ) {
                 String name = call.group(call.group(1) == null ? 2 : 1).toLowerCase(Locale.ROOT);
                 if (routines.containsKey(name) && seen.add(name)) {
@@ -198,12 +202,12 @@ final class ApplicationTriggers {
      * or in one named at run time.
      */
     private boolean assigns(String source, Field field) {
-        String ofNew =
-                "(;|\\b(BEGIN|THEN|ELSE|LOOP|SET|SET\\s[^;]*?,))\\s*NEW\\.%1$s\\s*:?=|(;|\\b(BEGIN|LOOP))\\s*\\w+\\.%1$s\\s*=|\\.%1$s\\s*:=|\\bINTO\\s+(STRICT\\s+)?([^\\s,;]+\\s*,\\s*)*NEW\\.%1$s|\\bNEW\\s*:?=[^;]*%1$s";
+        String ofRow =
+                "((;|\\b(BEGIN|THEN|ELSE|LOOP))\\s*[\\w$\"]+|\\bSET\\s([^;]*?,)?\\s*NEW)\\.%1$s\\s*:?=|\\bINTO\\s+(STRICT\\s+)?([^\\s,;]+\\s*,\\s*)*[\\w$\"]+\\.%1$s|\\bNEW\\s*:?=[^;]*%1$s";
         String ofTable =
                 "\\bUPDATE\\s+(ONLY\\s+|OR\\s+\\w+\\s+)?(\\S+\\.)?(%2$s|[%%'])[^;]*?\\bSET\\s*(([^;]*?,\\s*)?%1$s\\s*=|\\([^)]*%1$s)";
         String table = name(subject.catalog().relation().name());
-        return find((ofNew + '|' + ofTable).formatted(name(field.name()), table), source);
+        return find((ofRow + '|' + ofTable).formatted(name(field.name()), table), source);
     }
 
     private static String name(String name) {

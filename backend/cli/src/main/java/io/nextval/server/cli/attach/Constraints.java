@@ -42,7 +42,8 @@ final class Constraints {
                     "\\((\\w++)\\)::text\\b|(?:\\b_\\w++)?('[^']*+')(?:::(?:character varying|[\\w.\"]++))?");
 
     private static final Pattern IN_ARRAY =
-            Pattern.compile("= ANY \\((?:ARRAY\\[([^]]*+)]|\\(ARRAY\\[([^]]*+)]\\)::text\\[])\\)");
+            Pattern.compile(
+                    "(= ANY|<> ALL) \\((?:ARRAY\\[([^]]*+)]|\\(ARRAY\\[([^]]*+)]\\)::text\\[])\\)");
     private static final Pattern ANY_NULL_TEST = Pattern.compile("(?i)\\bNULL\\b");
 
     /** Matches what can turn an unknown value into a known one. */
@@ -200,7 +201,13 @@ final class Constraints {
                                                         : "1 = 0");
         String plain =
                 DECORATED
-                        .matcher(IN_ARRAY.matcher(numbered).replaceAll("IN ($1$2)"))
+                        .matcher(
+                                IN_ARRAY.matcher(numbered)
+                                        .replaceAll(
+                                                test ->
+                                                        test.group(1).equals("= ANY")
+                                                                ? "IN ($2$3)"
+                                                                : "NOT IN ($2$3)"))
                         .replaceAll("$1$2");
         return Overlap.of(subject, '(' + subject.isFinal() + ") AND (NOT (" + plain + "))")
                 == Overlap.NONE;

@@ -50,7 +50,8 @@ record OldFaults(Request request, CounterComparison comparison, Findings finding
             ahead(comparison.ahead(), accepted.countersAhead());
             boolean isFirst =
                     !tables.stream().allMatch(TablePlan::isAttached)
-                            || tables.stream().anyMatch(TablePlan::takesOverUnnumbered);
+                            || (tables.stream().anyMatch(TablePlan::becomesStrict)
+                                    && tables.stream().noneMatch(each -> each.counts().hasDrawn));
             ahead(comparison.leftAhead(isFirst), accepted.countersAhead());
         }
     }

@@ -132,6 +132,12 @@ final class Privileges {
         return List.of(sql.startsWith("DROP TRIGGER") && !isPostgres ? "TRIGGER" : "ALTER");
     }
 
+    /** Whether MySQL or MariaDB keeps the user from seeing if the server replicates. */
+    boolean hideReplication() throws SQLException {
+        return subject.dialect() instanceof MySqlDialect
+                && !PrimaryCheck.showsReplication(session.connection());
+    }
+
     private boolean isReplica() throws SQLException {
         return subject.dialect() instanceof MySqlDialect
                 ? PrimaryCheck.mySqlReplica(session.connection()) != null

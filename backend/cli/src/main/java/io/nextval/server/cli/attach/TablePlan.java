@@ -122,9 +122,9 @@ final class TablePlan {
                 || (subject.guard() != null && (subject.takeover() != null || counts.hasDrawn));
     }
 
-    /** Whether the guard becomes strict before any row has got its number from the cluster. */
-    boolean takesOverUnnumbered() {
-        return isStrict && !wasStrict && !isInferred && !counts.hasDrawn;
+    /** Whether a table that has had keys from the start gets its strict guard now. */
+    boolean becomesStrict() {
+        return isStrict && !wasStrict && !isInferred;
     }
 
     boolean beginsSwitch() {
@@ -242,6 +242,10 @@ final class TablePlan {
         String names = judged.isEmpty() ? "none" : String.join(", ", judged);
         summary.add("Checked: the constraints and indexes on " + column + names + '.');
         checkTriggers(privileges.showTriggers(), isAttached);
+        if (privileges.hideReplication()) {
+            summary.add(
+                    "Not checked: whether the server is a replica, which this user may not ask.");
+        }
         summary.add(
                 "Not checked: the application's own statements. Run its tests on an attached staging copy.");
     }

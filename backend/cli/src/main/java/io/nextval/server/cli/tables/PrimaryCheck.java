@@ -104,6 +104,18 @@ public final class PrimaryCheck {
         }
     }
 
+    /** Returns whether MySQL or MariaDB tells this user if the server replicates. */
+    public static boolean showsReplication(Connection connection) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            return statement.execute("SHOW REPLICA STATUS");
+        } catch (SQLException e) {
+            if (e.getErrorCode() != MYSQL_ACCESS_DENIED && e.getErrorCode() != MYSQL_SYNTAX_ERROR) {
+                throw e;
+            }
+            return false;
+        }
+    }
+
     /** Only a server that writes a binary log has replicas connected. */
     private static boolean isOneOfTwoSources(Connection connection, ResultSet source)
             throws SQLException {

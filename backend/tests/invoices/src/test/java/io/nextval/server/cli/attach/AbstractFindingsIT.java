@@ -247,7 +247,7 @@ abstract class AbstractFindingsIT extends AbstractTakeoverIT {
         Site site =
                 site(
                         "some_states",
-                        "code varchar(40), CONSTRAINT few CHECK (code IS NULL OR status IN ('open', 'paid'))");
+                        "code varchar(40), CONSTRAINT few CHECK (code IS NULL OR status IN ('open', 'paid')), CONSTRAINT issued CHECK (code IS NULL OR status NOT IN ('draft', 'void'))");
         site.insertOld("acme", 1);
         assertThat(site.run(1, "attach", site.invoice(YEARLY, WHEN)))
                 .contains("few may refuse the number");

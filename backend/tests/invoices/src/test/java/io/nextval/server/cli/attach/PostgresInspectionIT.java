@@ -118,7 +118,7 @@ final class PostgresInspectionIT extends AttachFixture {
     void findsAnAssignmentInARoutineThatGetsTheRow() throws Exception {
         Site site = withTrigger("BEFORE UPDATE ON invoice FOR EACH ROW", "RETURN stamp(NEW)");
         site.execute(
-                "CREATE FUNCTION stamp(i invoice) RETURNS invoice LANGUAGE plpgsql AS 'BEGIN i.issued_on := now(); RETURN i; END'");
+                "CREATE FUNCTION stamp(i invoice) RETURNS invoice LANGUAGE plpgsql AS 'BEGIN IF true THEN i.issued_on = now(); END IF; RETURN i; END'");
         assertThat(site.run(1, "attach", site.invoice(YEARLY))).contains("own sets issued_on");
     }
 
