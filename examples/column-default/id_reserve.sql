@@ -203,6 +203,19 @@ EXCEPTION WHEN query_canceled THEN
   RAISE;
 END $$;
 
+-- Returns the result of a query, and releases the query's locks, because the caller then waits for
+-- the cluster. A migration would queue behind such a lock, and the application behind the migration.
+CREATE OR REPLACE FUNCTION id_reserve.read_unlocked(query text) RETURNS numeric
+LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
+DECLARE
+  result numeric;
+BEGIN
+  EXECUTE query INTO result;
+  RAISE SQLSTATE 'NVRBK';
+EXCEPTION WHEN SQLSTATE 'NVRBK' THEN
+  RETURN result;
+END $$;
+
 -- The check of a second run -----------------------------------------------------------------------
 -- A second run discards the reserves, so the new settings must yield ids, and only unused ones.
 -- This uses the open connections, because the trial login of ask would see the former settings.
@@ -211,11 +224,12 @@ DECLARE
   servers text[] := string_to_array(current_setting('id_reserve.answered'), ' ');
   target record;
   highest numeric;
+  reserved numeric;
   drawn bigint;
 BEGIN
   IF to_regclass('id_reserve.sequences') IS NULL THEN RETURN; END IF;
   FOR target IN
-    SELECT format('%I.%I', s.schema_name, s.sequence_name) AS sequence, shown,
+    SELECT format('%I.%I', s.schema_name, s.sequence_name) AS sequence, s.tickets, shown,
            c.oid::regclass AS table_name, a.attname AS column_name
     FROM id_reserve.sequences s CROSS JOIN unnest(s.columns) AS shown
     JOIN pg_attribute a ON a.atthasdef AND format('%s.%I', a.attrelid::regclass, a.attname) = shown
@@ -223,7 +237,11 @@ BEGIN
     JOIN pg_type t ON t.oid = a.atttypid AND t.typcategory = 'N'
   LOOP
     -- As in check_column, the draw comes second.
-    EXECUTE format('SELECT max(%I) FROM %s', target.column_name, target.table_name) INTO highest;
+    highest := id_reserve.read_unlocked(
+      format('SELECT max(%I) FROM %s', target.column_name, target.table_name));
+    reserved := id_reserve.read_unlocked(
+      format('SELECT max(first_id + (last_ticket - first_ticket) * increment)'
+             ' FROM id_reserve.usable_blocks WHERE tickets = %s', target.tickets::oid));
     LOOP
       BEGIN
         drawn := id_reserve.ask_node(servers[1], format('SELECT nextval(%L)', target.sequence),
@@ -237,9 +255,11 @@ BEGIN
         END IF;
       END;
     END LOOP;
-    IF highest >= drawn THEN
-      RAISE 'column % has the id %, but sequence % is only at %',
-        target.shown, highest, target.sequence, drawn
+    -- The application goes on inserting the ids in reserve until this file has ended.
+    IF greatest(highest, reserved) >= drawn THEN
+      RAISE '% % has the id %, but sequence % is only at %',
+        CASE WHEN highest >= drawn THEN 'column' ELSE 'the reserve of column' END, target.shown,
+        CASE WHEN highest >= drawn THEN highest ELSE reserved END, target.sequence, drawn
       USING ERRCODE = 'object_not_in_prerequisite_state',
         HINT = 'Check the hosts, or move the sequence of that cluster above the id.';
     END IF;
@@ -584,7 +604,7 @@ BEGIN
   END IF;
 
   -- The draw comes second, so it lies above every id that the cluster has given to these rows.
-  EXECUTE format('SELECT max(%I) FROM %s', column_name, table_name) INTO highest;
+  highest := id_reserve.read_unlocked(format('SELECT max(%I) FROM %s', column_name, table_name));
   drawn := id_reserve.ask(format('SELECT nextval(%L)', sequence), 'id bigint') ->> 'id';
   EXECUTE format('SELECT $1::%s', target.type) USING drawn;
   IF highest >= drawn THEN

@@ -198,6 +198,31 @@ final class ReserveConnectionsFaultIT {
     }
 
     @Test
+    void aSecondRunLocksNoTableOfTheApplicationWhileItDraws(@TempDir Path directory)
+            throws Exception {
+        Deployment deployment = deployments.start(Version.NEWEST, directory, 3);
+        Database shop = deployment.shop(deployment.startServer(""), "shop");
+        deployment.onCluster(
+                "CREATE USER shard PASSWORD 'a-long-secret'",
+                "GRANT USAGE ON SEQUENCE order_ids TO shard");
+        String installation = deployment.installation(shop, "-v user=shard");
+        shop.server().run(installation);
+        deployment.cluster().killTogether(deployment.cluster().nodes().subList(1, 3));
+
+        Future<Run> run = pool.submit(() -> shop.server().attempt(installation));
+
+        try (Session session = shop.connect()) {
+            String drawing =
+                    "SELECT count(*) FROM pg_stat_activity"
+                            + " WHERE wait_event = 'PgSleep' AND query LIKE 'DO %'";
+            session.execute("SET lock_timeout = '100ms'");
+            await().atMost(Duration.ofSeconds(60)).until(() -> session.number(drawing) == 1);
+            session.execute("ALTER TABLE orders ADD note text");
+        }
+        assertThat(run.get().errors()).contains("no Nextval node has issued a value");
+    }
+
+    @Test
     void aSecondRunRefusesAClusterThatWouldRepeatIds(
             @TempDir Path directory, @TempDir Path otherDirectory) throws Exception {
         Deployment deployment = deployments.start(Version.NEWEST, directory, 1);
@@ -214,12 +239,18 @@ final class ReserveConnectionsFaultIT {
         ids.addAll(shop.insert(501));
         assertThat(ids).doesNotHaveDuplicates();
 
+        // The application can still insert the ids in reserve while the run commits.
+        shop.refill();
+        other.onCluster("SELECT setval('order_ids', " + Collections.max(ids) + ")");
+        assertThat(shop.server().attempt(other.installation(shop, "")).errors())
+                .contains("the reserve of column public.orders.id has the id");
+
         // The move must not depend on the former cluster.
-        other.onCluster("SELECT setval('order_ids', 5000)");
+        other.onCluster("SELECT setval('order_ids', 500000)");
         deployment.cluster().nodes().get(0).pause();
         other.install(shop);
         deployment.cluster().nodes().get(0).resume();
-        assertThat(shop.insert(1)).allMatch(id -> id > 5000);
+        assertThat(shop.insert(1)).allMatch(id -> id > 500_000);
     }
 
     @Test
