@@ -49,6 +49,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
+import java.util.TreeSet;
 import java.util.function.LongSupplier;
 
 import javax.sql.DataSource;
@@ -162,13 +164,18 @@ final class RecipesIT {
 
     private void assertOutlastsAnOutage(LongSupplier insert) throws SQLException {
         List<Long> ids = new ArrayList<>();
+        // The last refill may still be on its way to the driver, so only the earlier ones count.
+        NavigableSet<Long> positions = new TreeSet<>();
         await().pollInSameThread()
                 .pollInterval(Duration.ofMillis(1))
                 .atMost(Duration.ofSeconds(30))
                 .until(
-                        () ->
-                                ids.add(insert.getAsLong())
-                                        && drawn() > ids.get(ids.size() - 1) + ROWS_IN_OUTAGE + 50);
+                        () -> {
+                            long id = insert.getAsLong();
+                            ids.add(id);
+                            positions.add(drawn());
+                            return positions.tailSet(id + ROWS_IN_OUTAGE + 50, false).size() > 1;
+                        });
 
         relay.mode(ClientRelay.Mode.CUT);
         for (int i = 0; i < ROWS_IN_OUTAGE; i++) {
