@@ -42,6 +42,11 @@ public final class ByteReader {
     /** How many calls of {@link #enter} have not been left. */
     private int depth;
 
+    /** The last two different results of {@link #readName}. */
+    private String lastName = "";
+
+    private String earlierName = "";
+
     /**
      * Reads the big-endian buffer, from its position on, which moves, to its limit.
      *
@@ -205,7 +210,7 @@ public final class ByteReader {
     }
 
     public String readText(int bytesMax, String what) {
-        int length = (int) readUpTo(bytesMax, what + " length");
+        int length = readLength(bytesMax, what);
         byte[] utf8 = readBytes(length, what);
         String text = new String(utf8, StandardCharsets.UTF_8);
         if (text.indexOf(REPLACEMENT) < 0) {
@@ -216,6 +221,44 @@ public final class ByteReader {
         } catch (CharacterCodingException e) {
             throw fail(what + " is not UTF-8");
         }
+    }
+
+    /** Joins the name for an error message only if the length is not one valid byte. */
+    private int readLength(int max, String what) {
+        int first = buffer.position() < end ? buffer.get(buffer.position()) : -1;
+        return first >= 0 && first <= max ? buffer.get() : (int) readUpTo(max, what + " length");
+    }
+
+    /**
+     * As {@link #readText}, for a text that often repeats, such as the schema and the name in the
+     * commands of one log entry. A repetition returns the same string, and so allocates nothing.
+     */
+    public String readName(int bytesMax, String what) {
+        if (skips(earlierName, bytesMax)) {
+            String found = earlierName;
+            earlierName = lastName;
+            lastName = found;
+        } else if (!skips(lastName, bytesMax)) {
+            earlierName = lastName;
+            lastName = readText(bytesMax, what);
+        }
+        return lastName;
+    }
+
+    /** Skips the next text if it equals this one, is ASCII, and has a length of one byte. */
+    private boolean skips(String text, int bytesMax) {
+        int at = buffer.position();
+        int length = text.length();
+        if (length > bytesMax || end - at <= length || buffer.get(at) != length) {
+            return false;
+        }
+        for (int i = 0; i < length; i++) {
+            if (buffer.get(at + 1 + i) != text.charAt(i)) {
+                return false;
+            }
+        }
+        buffer.position(at + 1 + length);
+        return true;
     }
 
     /** Reads {@code length} raw bytes. */

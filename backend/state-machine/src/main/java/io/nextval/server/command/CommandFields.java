@@ -38,11 +38,11 @@ final class CommandFields {
     }
 
     static String readSchema(ByteReader in) {
-        return in.readText(CommandLimits.NAME_BYTES_MAX, "schema name");
+        return in.readName(CommandLimits.NAME_BYTES_MAX, "schema name");
     }
 
     static String readSequence(ByteReader in) {
-        return in.readText(CommandLimits.NAME_BYTES_MAX, "sequence name");
+        return in.readName(CommandLimits.NAME_BYTES_MAX, "sequence name");
     }
 
     static String readDatabase(ByteReader in) {

@@ -170,6 +170,7 @@ public final class KeyTable {
     }
 
     private final @Nullable Segment[] segments = new @Nullable Segment[SEGMENTS];
+    private final SpareArrays spare = new SpareArrays(GROWTH_ENTRIES * LONGS, PAGE_ENTRIES * LONGS);
     private int size;
 
     /** The id that was appended last. */
@@ -299,14 +300,19 @@ public final class KeyTable {
         return true;
     }
 
-    private static void insert(Page page, int index) {
+    /** Opens a gap for one entry in a page that no view shares. */
+    private void insert(Page page, int index) {
         long[] from = page.longs;
         if (page.size * LONGS == from.length) {
-            page.longs = Arrays.copyOf(from, from.length + GROWTH_ENTRIES * LONGS);
+            page.longs = spare.take(from.length + GROWTH_ENTRIES * LONGS);
+            System.arraycopy(from, 0, page.longs, 0, index * LONGS);
         }
         System.arraycopy(
                 from, index * LONGS, page.longs, (index + 1) * LONGS, (page.size - index) * LONGS);
         page.size++;
+        if (page.longs != from) {
+            spare.give(from);
+        }
     }
 
     /**
@@ -320,13 +326,16 @@ public final class KeyTable {
         Page right = part(full, kept, full.size);
         if (!atEnd) {
             segment.pages[at] = part(full, 0, kept);
+            if (full.stamp == stamp || !isShared()) {
+                spare.give(full.longs);
+            }
         }
         segment.insert(at + 1, right);
         return kept;
     }
 
     private Page part(Page of, int from, int to) {
-        long[] longs = new long[(to - from + GROWTH_ENTRIES) * LONGS];
+        long[] longs = spare.take((to - from + GROWTH_ENTRIES) * LONGS);
         System.arraycopy(of.longs, from * LONGS, longs, 0, (to - from) * LONGS);
         return new Page(longs, to - from, stamp);
     }
