@@ -10,7 +10,7 @@ package io.nextval.server.consensus.storage;
  *
  * <p>Some entries, such as keyed draws, are long but quick to apply. At full load, their snapshots
  * would cost more than the entries themselves, and save a restart almost nothing. So a log that has
- * taken only a moment to apply may grow to a quarter of the snapshot.
+ * taken only a moment to apply may grow to the size of the snapshot.
  */
 public final class SnapshotPolicy {
     /** How many snapshots a group keeps. */
@@ -21,10 +21,8 @@ public final class SnapshotPolicy {
 
     private static final int SHARE = 16;
 
-    /** The share of a log that was applied in less than {@link #QUICK_NANOS}. */
-    private static final int QUICK_SHARE = 4;
-
-    private static final long QUICK_NANOS = 200_000_000;
+    /** A log that was applied in less than this may grow to the size of the snapshot. */
+    private static final long QUICK_NANOS = 600_000_000;
 
     /** 10,000 short entries, which a restart replays in about 0.3 seconds. */
     private static final long BUSY_LOG_BYTES = 10_000L * ENTRY_BYTES;
@@ -47,7 +45,7 @@ public final class SnapshotPolicy {
     public static boolean isDue(
             long entries, long logBytes, long applyNanos, long snapshotBytes, boolean periodic) {
         long weight = Math.max(entries * ENTRY_BYTES, logBytes);
-        int share = !periodic && applyNanos < QUICK_NANOS ? QUICK_SHARE : SHARE;
+        int share = !periodic && applyNanos < QUICK_NANOS ? 1 : SHARE;
         boolean fairShare = weight >= snapshotBytes / share;
         return periodic
                 ? entries > 0 && (fairShare || snapshotBytes <= SMALL_SNAPSHOT_BYTES)

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class SnapshotPolicyTest {
     private static final int ENTRY_BYTES = 90;
     private static final int STATE_BYTES_PER_ENTRY = 55;
-    private static final long SLOW_NANOS = 200_000_000;
+    private static final long SLOW_NANOS = 600_000_000;
 
     /** A state grows to 1 GB, and the timer asks after so many entries. */
     @ParameterizedTest
@@ -55,10 +55,10 @@ final class SnapshotPolicyTest {
     }
 
     @Test
-    void aLogThatIsQuickToApplyGrowsToAQuarterOfTheSnapshot() {
+    void aLogThatIsQuickToApplyGrowsToTheSizeOfTheSnapshot() {
         long quick = SLOW_NANOS - 1;
-        assertThat(SnapshotPolicy.isDue(50, 9_999_999, quick, 40_000_000, false)).isFalse();
-        assertThat(SnapshotPolicy.isDue(50, 10_000_000, quick, 40_000_000, false)).isTrue();
+        assertThat(SnapshotPolicy.isDue(50, 39_999_999, quick, 40_000_000, false)).isFalse();
+        assertThat(SnapshotPolicy.isDue(50, 40_000_000, quick, 40_000_000, false)).isTrue();
         assertThat(SnapshotPolicy.isDue(50, 2_500_000, quick, 40_000_000, true)).isTrue();
     }
 }
