@@ -88,6 +88,23 @@ record Field(Page page, Effort effort) {
                 plain.at(64, 1));
     }
 
+    /** Measures one caller of each system in alternating turns. */
+    void compareLoneCallers(Target nextval, Target other) throws IOException {
+        Case ours = new Case(nextval, 1, 1);
+        Case theirs = new Case(other, 1, 1);
+        Case.warmUp(List.of(new Case(nextval, 64, 1), ours), effort.warmUp(50));
+        Case.warmUp(List.of(theirs), effort.warmUp(5));
+        for (int round = 0; round < 3 * effort.rounds(); round++) {
+            Case.round(round, List.of(ours, theirs), effort.turn());
+        }
+        page.put(
+                "lone caller",
+                "one caller, against | throughput | 99th percentile",
+                other.name(),
+                ours.against(theirs, Target.Turn::rate),
+                ours.against(theirs, Target.Turn::p99Millis));
+    }
+
     private void ratio(String name, Case dividend, Case divisor) throws IOException {
         page.ratio(name, dividend.against(divisor, Target.Turn::rate));
     }

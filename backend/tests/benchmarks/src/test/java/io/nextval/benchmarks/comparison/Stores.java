@@ -118,6 +118,12 @@ record Stores(Servers servers, Field field) {
                         return Long.parseLong(path.substring(prefix.length())) + 1;
                     };
             field.measureAlone(new Target("ZooKeeper", true, () -> caller), 24);
+            create(client, "/c" + Target.COUNTERS, CreateMode.PERSISTENT);
+            Caller lone = counter -> caller.next(Target.COUNTERS);
+            try (Target nextval = new Nextval(servers, "lone").nextval();
+                    Target zooKeeper = new Target("ZooKeeper", true, () -> lone)) {
+                field.compareLoneCallers(nextval, zooKeeper);
+            }
         } finally {
             client.close();
         }
