@@ -21,8 +21,9 @@ record SharedRows(Subject subject, Counters counters, Findings findings) {
      * Compares {@code where} with the conditions in the guards of other sequences.
      *
      * <p>With {@code --take-over-again}, this sequence may replace another, as in a copy.
+     *
+     * @return whether another sequence certainly claims the same rows
      */
-    /** Returns whether another sequence certainly claims the same rows. */
     boolean checkOtherSequences(Request request) throws SQLException {
         boolean isCertain = false;
         String own = subject.columns().where();

@@ -122,7 +122,9 @@ abstract class AbstractFindingsIT extends AbstractTakeoverIT {
         site.apply(YEARLY);
         String[] credits = site.invoice(YEARLY, "--apply", "--where=kind = 'credit'");
         credits[1] = "--table=claims.credits=invoice";
-        assertThat(site.run(1, "attach", credits)).contains("claims.invoices numbers every row");
+        assertThat(site.run(1, "attach", credits))
+                .contains("claims.invoices numbers every row")
+                .doesNotContain("The way back");
         site.apply("--where=tenant <> 'test'");
         assertThat(site.run(1, "attach", credits)).contains("the rows with tenant <> 'test'");
         site.apply("--where=kind = 'sale'");
@@ -240,6 +242,17 @@ abstract class AbstractFindingsIT extends AbstractTakeoverIT {
         staging.number();
         assertThat(site.run(1, "attach", site.invoice("--apply", "--strict-guard")))
                 .contains("the next number is 3, but the last row has INV-2026-1");
+    }
+
+    @Test
+    void anIdleTableBesideABusyOneGetsItsStrictGuard() throws Exception {
+        Site idle = site("idle_beside");
+        Site busy = sibling(idle);
+        idle.apply(YEARLY);
+        busy.apply();
+        busy.insertDue();
+        busy.number();
+        idle.run(0, "attach", idle.option(), busy.option(), "--apply", "--strict-guard");
     }
 
     @Test

@@ -50,6 +50,15 @@ abstract class AbstractMySqlAttachIT extends AbstractFindingsIT {
     }
 
     @Test
+    void anEscapedQuoteDoesNotTurnATriggersCodeIntoAComment() throws Exception {
+        Site site = site("escaped_quote");
+        site.execute(
+                "CREATE TRIGGER stamp BEFORE UPDATE ON invoice FOR EACH ROW BEGIN"
+                        + " SET @note = 'it''s #1'; SET NEW.issued_on = CURRENT_DATE; END");
+        assertThat(site.run(1, "attach", site.invoice(YEARLY))).contains("stamp", "issued_on");
+    }
+
+    @Test
     void takesABinaryKeyAndLongTextsAndCompletesHalfAGuard() throws Exception {
         Site site = site("bytes", "code text, uid binary(16)");
         site.execute(

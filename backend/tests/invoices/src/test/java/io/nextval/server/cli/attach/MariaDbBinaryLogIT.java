@@ -57,6 +57,9 @@ final class MariaDbBinaryLogIT extends AttachFixture {
             assertThat(site.rows("SHOW MASTER STATUS")).isEqualTo(position);
             assertThat(site.run(1, "attach", site.invoice(YEARLY, "--strict-guard", "--apply")))
                     .contains("Connect to the primary");
+            site.execute("SET GLOBAL read_only = OFF");
+            assertThat(site.run(1, "attach", site.invoice(YEARLY, "--strict-guard", "--apply")))
+                    .contains("Connect to the primary");
             assertUnchanged(site);
         } finally {
             site.execute("SET GLOBAL read_only = OFF", "RESET SLAVE ALL");

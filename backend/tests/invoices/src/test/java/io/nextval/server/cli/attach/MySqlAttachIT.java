@@ -82,7 +82,10 @@ final class MySqlAttachIT extends AbstractMySqlAttachIT {
                 new Site(site.name(), url("glance", "reader"), site.cluster(), site.directory());
         assertThat(reader.run(1, "attach", reader.invoice(YEARLY)))
                 .contains("ADD COLUMN", "Not checked: the triggers");
-        reader.run(0, "attach", reader.invoice(YEARLY, "--accept-triggers"));
+        String replica = "Not checked: whether the server is a replica";
+        assertThat(reader.run(0, "attach", reader.invoice(YEARLY, "--accept-triggers")))
+                .contains(replica);
+        assertThat(site.run(0, "attach", site.invoice(YEARLY))).doesNotContain(replica);
         assertThat(reader.run(1, "attach", reader.invoice(YEARLY, "--apply")))
                 .contains("as the table's owner");
         assertUnchanged(site);
