@@ -26,7 +26,7 @@ public final class ClientLimits {
     /** Sequence handles that a client keeps even if no plan or statement uses them. */
     public static final int SEQUENCES_MAX = 100_000;
 
-    /** Outstanding calls of one client session, counted from the lowest unsettled one. */
+    /** Outstanding calls of one client session, counted from the lowest unacknowledged one. */
     public static final int OUTSTANDING_CALLS_MAX = 256;
 
     /** Client sessions that a client uses with one group at a time. */

@@ -7,7 +7,7 @@ import io.nextval.sql.model.QualifiedName;
 import io.nextval.sql.reading.StatementReader;
 import io.nextval.sql.reading.query.Grammar;
 import io.nextval.sql.reading.query.QueryTree;
-import io.nextval.sql.reading.term.Names;
+import io.nextval.sql.reading.term.NameReader;
 import io.nextval.sql.statement.Query;
 import io.nextval.sql.statement.Statement;
 import io.nextval.sql.text.SourceText;
@@ -133,7 +133,7 @@ public final class Parser {
      *     parts
      */
     public static QualifiedName sequenceName(String text) throws SqlException {
-        return Names.fromString(text, 0);
+        return NameReader.fromString(text, 0);
     }
 
     /** Loads what the first {@link #parse} and the first error would load. */

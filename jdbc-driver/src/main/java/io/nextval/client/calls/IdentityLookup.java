@@ -30,7 +30,7 @@ public final class IdentityLookup {
     private volatile long asksFromNanos = System.nanoTime();
 
     /** A source of identities, with the results and errors of {@link #of}. */
-    interface Names {
+    interface Identities {
         @Nullable SequenceIdentity of(SequenceRef name) throws ClientException;
     }
 
@@ -51,15 +51,15 @@ public final class IdentityLookup {
      * Looks up all names now, and returns the outcomes. The first lookup goes alone, because it may
      * have to wait for an election. The others are pipelined.
      */
-    Names ofEach(List<SequenceRef> names, Deadline deadline) {
-        Map<SequenceRef, Names> outcomes = new HashMap<>();
+    Identities ofEach(List<SequenceRef> names, Deadline deadline) {
+        Map<SequenceRef, Identities> outcomes = new HashMap<>();
         int first = Math.min(1, names.size());
         lookUp(names.subList(0, first), deadline, outcomes);
         lookUp(names.subList(first, names.size()), deadline, outcomes);
         return name -> Objects.requireNonNull(outcomes.get(name)).of(name);
     }
 
-    private void lookUp(List<SequenceRef> names, Deadline deadline, Map<SequenceRef, Names> into) {
+    private void lookUp(List<SequenceRef> names, Deadline deadline, Map<SequenceRef, Identities> into) {
         List<@Nullable RetryingCall> calls = new ArrayList<>();
         for (SequenceRef name : names) {
             RetryingCall call = call(name);
@@ -81,7 +81,7 @@ public final class IdentityLookup {
         }
     }
 
-    private Names outcome(@Nullable RetryingCall call, Deadline deadline) {
+    private Identities outcome(@Nullable RetryingCall call, Deadline deadline) {
         try {
             SequenceIdentity found = answer(call, deadline);
             return name -> found;

@@ -2,7 +2,7 @@ package io.nextval.client.calls;
 
 import io.nextval.client.ClientException;
 import io.nextval.client.Deadline;
-import io.nextval.client.calls.IdentityLookup.Names;
+import io.nextval.client.calls.IdentityLookup.Identities;
 import io.nextval.client.cluster.Cluster;
 import io.nextval.client.cluster.GroupRoute;
 import io.nextval.client.connection.Exchange;
@@ -230,7 +230,7 @@ final class KeyBatch {
                                 .map(KeyCall::name)
                                 .distinct()
                                 .toList();
-        Names names = identities.ofEach(doubtful, deadline);
+        Identities names = identities.ofEach(doubtful, deadline);
         forEachOpen(
                 call -> {
                     Result result = call.conclude(names);

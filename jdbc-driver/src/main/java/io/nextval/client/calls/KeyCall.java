@@ -2,7 +2,7 @@ package io.nextval.client.calls;
 
 import io.nextval.client.ClientException;
 import io.nextval.client.Deadline;
-import io.nextval.client.calls.IdentityLookup.Names;
+import io.nextval.client.calls.IdentityLookup.Identities;
 import io.nextval.client.cluster.Backoff;
 import io.nextval.client.cluster.Cluster;
 import io.nextval.client.cluster.GroupRoute;
@@ -212,7 +212,7 @@ public final class KeyCall {
      *
      * @param names must have been looked up after the attempt ended
      */
-    @Nullable Result conclude(Names names) throws ClientException {
+    @Nullable Result conclude(Identities names) throws ClientException {
         if (response != null) {
             return result(response, names);
         } else if (deadline.isOver()) {
@@ -307,7 +307,7 @@ public final class KeyCall {
                 : timedOut(call.reason(), unknown);
     }
 
-    private Result result(Frame reply, Names names) throws ClientException {
+    private Result result(Frame reply, Identities names) throws ClientException {
         if (reply instanceof Granted granted && key != null) {
             sequence.setRecentId(granted.sequenceId());
             if (isInDoubt()) {
@@ -336,7 +336,7 @@ public final class KeyCall {
         throw isInDoubt() && !definite ? retryFailed(failure) : failure;
     }
 
-    private void checkNameIfInDoubt(Names names) throws ClientException {
+    private void checkNameIfInDoubt(Identities names) throws ClientException {
         if (!comparesIds()) {
             return;
         } else if (deadline.isOver()) {

@@ -13,7 +13,7 @@ import java.util.concurrent.locks.ReentrantLock;
 /**
  * A client session with one group. It issues request ids ({@link Ticket}) to {@code
  * ExactlyOnceCall}s. At most {@link ClientLimits#OUTSTANDING_CALLS_MAX} ids are outstanding,
- * counted from the lowest unsettled one, which bounds the responses that the group keeps in its
+ * counted from the lowest unacknowledged one, which bounds the responses that the group keeps in its
  * deduplication table. Thread-safe.
  *
  * <p><b>Copies of a JVM</b> share the session, and the group would answer the same request id with
@@ -21,7 +21,7 @@ import java.util.concurrent.locks.ReentrantLock;
  * call is outstanding, the call numbers jump ahead by an amount that the clocks decide, and differ
  * between copies from then on. The first call jumps too, because a session may be copied after its
  * registration and before its first use. A copy also loses its connections, after which the session
- * issues no id until it can jump. The copy with the lower numbers is told that they are settled,
+ * issues no id until it can jump. The copy with the lower numbers is told that they are acknowledged,
  * and registers a session of its own.
  */
 public final class ClientSession {
@@ -33,7 +33,7 @@ public final class ClientSession {
     private final long number;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition capacity = lock.newCondition();
-    private final BitSet settled = new BitSet(ClientLimits.OUTSTANDING_CALLS_MAX);
+    private final BitSet acknowledged = new BitSet(ClientLimits.OUTSTANDING_CALLS_MAX);
     private long next = 1;
     private long lowest = 1;
     private boolean draining;
@@ -90,7 +90,7 @@ public final class ClientSession {
         }
     }
 
-    /** Issues no request id until the outstanding ones are settled. */
+    /** Issues no request id until the outstanding ones are acknowledged. */
     void drain() {
         lock.lock();
         try {
@@ -105,16 +105,16 @@ public final class ClientSession {
         return ticket.call() >= CALL_MAX;
     }
 
-    /** Marks a call as settled: its caller has the response or will not retry. Idempotent. */
-    public void settle(long call) {
+    /** Acknowledges a call: its caller has the response or will not retry. Idempotent. */
+    public void acknowledge(long call) {
         lock.lock();
         try {
             if (call < lowest) {
                 return;
             }
-            settled.set(slot(call));
-            while (lowest < next && settled.get(slot(lowest))) {
-                settled.clear(slot(lowest));
+            acknowledged.set(slot(call));
+            while (lowest < next && acknowledged.get(slot(lowest))) {
+                acknowledged.clear(slot(lowest));
                 lowest++;
                 capacity.signal();
             }

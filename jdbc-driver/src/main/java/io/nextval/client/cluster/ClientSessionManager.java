@@ -25,7 +25,7 @@ import java.util.concurrent.ThreadLocalRandom;
  * others expire after a burst.
  */
 public final class ClientSessionManager {
-    /** A request id, and the session in which it must be settled. */
+    /** A request id, and the session in which it must be acknowledged. */
     public record Issued(ClientSession session, Ticket ticket) {}
 
     private final Cluster cluster;

@@ -34,7 +34,7 @@ import java.util.concurrent.locks.ReentrantLock;
  *
  * <p><b>Invariant:</b> while a caller waits, exactly one of these holds: the queue is {@code
  * submitted} to a window and its combiner, a combiner's worker has {@code sent} the request, or one
- * of its callers is the {@code driver}. Only the worker or the driver touches the call. A caller
+ * of its callers is the {@code drivingCaller}, which sends and retries the request on its own thread. Only that worker or that caller touches the call. A caller
  * never joins a request that may have been sent, so its value is drawn after its call began.
  */
 public final class DrawQueue implements Combiner.Call {
@@ -61,7 +61,7 @@ public final class DrawQueue implements Combiner.Call {
     private int separately;
 
     private @Nullable Exchange sent;
-    private @Nullable WaitingCaller driver;
+    private @Nullable WaitingCaller drivingCaller;
 
     DrawQueue(SequenceHandle sequence) {
         this.sequence = sequence;
@@ -109,7 +109,7 @@ public final class DrawQueue implements Combiner.Call {
             queued.add(caller);
             if (isIdle()) {
                 proceed(new WakeList()); // wakes at most this caller
-            } else if (driver != null || waitsForPlace()) {
+            } else if (drivingCaller != null || waitsForPlace()) {
                 caller.mayWaitLong();
             }
         } finally {
@@ -138,7 +138,7 @@ public final class DrawQueue implements Combiner.Call {
     private void proceed(WakeList wakes) {
         call = null;
         sent = null;
-        driver = null;
+        drivingCaller = null;
         callers = List.of();
         if (place != null) {
             place.close();
@@ -204,7 +204,7 @@ public final class DrawQueue implements Combiner.Call {
             Frame reply = exchange.reply();
             if (reply instanceof Granted || reply instanceof Reserved) {
                 int answered = callers.size();
-                requireNonNull(call).settle();
+                requireNonNull(call).acknowledge();
                 distribute(reply, wakes);
                 return answered;
             }
@@ -233,12 +233,12 @@ public final class DrawQueue implements Combiner.Call {
     private void appoint(WaitingCaller caller, WakeList wakes) {
         requireNonNull(call).leave();
         sent = null;
-        driver = caller;
+        drivingCaller = caller;
         queued.forEach(WaitingCaller::mayWaitLong);
         caller.wakeToDrive(wakes);
     }
 
-    /** Retries the request on the driver's thread, until it ends or the driver times out. */
+    /** Retries the request on the caller's thread, until it ends or the caller times out. */
     public void drive(WaitingCaller caller) {
         ExactlyOnceCall driven;
         lock.lock();
@@ -373,7 +373,7 @@ public final class DrawQueue implements Combiner.Call {
         lock.lock();
         try {
             long timeout = caller.deadline.timeoutNanos();
-            if (!caller.isWaiting() || caller == driver) {
+            if (!caller.isWaiting() || caller == drivingCaller) {
                 return;
             } else if (withdraw(caller)) {
                 caller.fail(
@@ -381,7 +381,7 @@ public final class DrawQueue implements Combiner.Call {
                                 timeout,
                                 "earlier requests for this sequence are still in flight",
                                 false));
-            } else if (driver == null) {
+            } else if (drivingCaller == null) {
                 appoint(caller, new WakeList());
             } else {
                 caller.fail(sequence.noAnswer(timeout, "no reply yet", true));

@@ -36,7 +36,7 @@ import java.util.Set;
  * therefore not executed in that session. A new request id is safe after MOVED because the slot's
  * former owner has rejected the request permanently.
  *
- * <p>A failure settles an earlier attempt with an unknown outcome only if it comes from the log,
+ * <p>A failure decides the unknown outcome of an earlier attempt only if it comes from the log,
  * which stores the first answer to a request id. A node can also refuse a retry before the log, for
  * example because the schema or the user was dropped in between. The outcome then stays unknown.
  *
@@ -45,7 +45,7 @@ import java.util.Set;
  * checked as well.
  */
 public final class ExactlyOnceCall {
-    private static final String ALREADY_SETTLED = "NV003";
+    private static final String ALREADY_ACKNOWLEDGED = "NV003";
 
     /**
      * The SQLSTATEs that say nothing about an earlier attempt even without a node's mark: an
@@ -124,7 +124,7 @@ public final class ExactlyOnceCall {
             if (reply == null) {
                 return null;
             }
-            settle();
+            acknowledge();
             answeredBy = current.answeredBy();
             call = null;
             if (reply instanceof Redirect redirect) {
@@ -136,7 +136,7 @@ public final class ExactlyOnceCall {
                 if (!backoff.pause(deadline)) {
                     return null;
                 }
-            } else if (isSettledByACopy(reply)) {
+            } else if (isAcknowledgedByACopy(reply)) {
                 requireNonNull(group).sessions().retire(requireNonNull(session));
                 if (current.outcomeUnknown() && begunMillis != Long.MAX_VALUE) {
                     throw request.unknown("a copy of this JVM has used the same client session");
@@ -155,9 +155,9 @@ public final class ExactlyOnceCall {
                 && (call.wasRefusedBeforeTheLog() || INCONCLUSIVE.contains(failure.sqlState()));
     }
 
-    /** This client has not settled the call, so another has: see {@link ClientSession}. */
-    private static boolean isSettledByACopy(Frame reply) {
-        return reply instanceof Failure failure && failure.sqlState().equals(ALREADY_SETTLED);
+    /** This client has not acknowledged the call, so another has: see {@link ClientSession}. */
+    private static boolean isAcknowledgedByACopy(Frame reply) {
+        return reply instanceof Failure failure && failure.sqlState().equals(ALREADY_ACKNOWLEDGED);
     }
 
     /**
@@ -168,7 +168,7 @@ public final class ExactlyOnceCall {
         try {
             return current.drive(deadline);
         } catch (ClientException refused) {
-            settle();
+            acknowledge();
             if (!current.outcomeUnknown()) {
                 throw refused;
             }
@@ -179,11 +179,11 @@ public final class ExactlyOnceCall {
     }
 
     /** Releases the request id, because its response is known or no longer needed. */
-    public void settle() {
+    public void acknowledge() {
         ClientSession issuer = session;
         Ticket issued = ticket;
         if (issuer != null && issued != null) {
-            issuer.settle(issued.call());
+            issuer.acknowledge(issued.call());
         }
     }
 
@@ -200,7 +200,7 @@ public final class ExactlyOnceCall {
         RetryingCall current = call;
         Frame late = current == null ? null : current.giveUp();
         answeredBy = current == null ? null : current.answeredBy();
-        settle();
+        acknowledge();
         return current != null && late instanceof Failure failure && leavesDoubt(current, failure)
                 ? null
                 : late;

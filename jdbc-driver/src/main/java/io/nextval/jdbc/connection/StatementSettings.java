@@ -3,7 +3,7 @@ package io.nextval.jdbc.connection;
 import io.nextval.jdbc.results.ResultOwner;
 import io.nextval.jdbc.values.Arguments;
 import io.nextval.jdbc.values.Errors;
-import io.nextval.jdbc.values.Names;
+import io.nextval.jdbc.values.NameQuoting;
 import io.nextval.rules.SqlQuotes;
 
 import org.jspecify.annotations.Nullable;
@@ -200,13 +200,13 @@ abstract class StatementSettings implements ResultOwner {
             throw Errors.badArgument(
                     "an identifier must have 1 to " + NAME_CHARS_MAX + " characters");
         }
-        return always ? SqlQuotes.identifier(name) : Names.quotedIfNeeded(name);
+        return always ? SqlQuotes.identifier(name) : NameQuoting.quotedIfNeeded(name);
     }
 
     /** Whether the name means the same with quotes and without. */
     @Override
     public boolean isSimpleIdentifier(@Nullable String name) throws SQLException {
-        return name != null && Names.isSimple(name);
+        return name != null && NameQuoting.isSimple(name);
     }
 
     @Override

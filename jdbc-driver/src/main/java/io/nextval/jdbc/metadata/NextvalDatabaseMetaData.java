@@ -3,7 +3,7 @@ package io.nextval.jdbc.metadata;
 import io.nextval.client.ClientLimits;
 import io.nextval.client.DriverVersion;
 import io.nextval.jdbc.connection.NextvalConnection;
-import io.nextval.jdbc.values.Names;
+import io.nextval.jdbc.values.NameQuoting;
 import io.nextval.jdbc.values.Wrappers;
 
 import java.sql.Connection;
@@ -100,7 +100,7 @@ public final class NextvalDatabaseMetaData extends ServedFeatures {
 
     @Override
     public String getSQLKeywords() {
-        return Names.keywords();
+        return NameQuoting.keywords();
     }
 
     @Override

@@ -10,7 +10,7 @@ import io.nextval.client.reserve.IdReserves;
 import io.nextval.client.reserve.ReserveSettings;
 import io.nextval.client.sequences.SequenceHandle;
 import io.nextval.jdbc.values.Errors;
-import io.nextval.jdbc.values.Names;
+import io.nextval.jdbc.values.NameQuoting;
 import io.nextval.wire.Granted;
 import io.nextval.wire.program.SessionVariable;
 
@@ -168,7 +168,7 @@ public final class Session {
     }
 
     private static String shown(List<String> names) {
-        return names.stream().map(Names::quotedIfNeeded).collect(Collectors.joining(", "));
+        return names.stream().map(NameQuoting::quotedIfNeeded).collect(Collectors.joining(", "));
     }
 
     /** Whether statements that change something are refused. */

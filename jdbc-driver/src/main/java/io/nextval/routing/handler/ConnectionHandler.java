@@ -4,7 +4,7 @@ import io.nextval.routing.database.ListCheck;
 import io.nextval.routing.database.PostgresTables;
 import io.nextval.routing.database.RowFunctions;
 import io.nextval.routing.text.Hints;
-import io.nextval.routing.text.Names;
+import io.nextval.routing.text.NameResolver;
 import io.nextval.routing.text.Route;
 import io.nextval.routing.text.Router;
 import io.nextval.routing.text.Tables;
@@ -80,7 +80,7 @@ public final class ConnectionHandler extends Handler implements GlobalSequences 
 
     @Override
     public @Nullable GlobalName find(String name) throws SQLException {
-        return Names.of(name, router.vendor(), listed()).sequence();
+        return NameResolver.of(name, router.vendor(), listed()).sequence();
     }
 
     @Override

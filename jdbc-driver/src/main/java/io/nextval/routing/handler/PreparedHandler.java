@@ -1,7 +1,7 @@
 package io.nextval.routing.handler;
 
 import io.nextval.routing.text.Named;
-import io.nextval.routing.text.Names;
+import io.nextval.routing.text.NameResolver;
 import io.nextval.routing.text.Route;
 import io.nextval.routing.url.RoutingErrors;
 
@@ -52,7 +52,7 @@ class PreparedHandler extends StatementHandler {
         }
         boolean read = args[1] instanceof Reader || args[1] instanceof InputStream;
         String name = read ? "" : args[1].toString(); // also covers vendor string types
-        Named named = Names.of(name, connection.router().vendor(), connection.listed());
+        Named named = NameResolver.of(name, connection.router().vendor(), connection.listed());
         if (read || !named.equals(Named.LOCAL)) {
             throw RoutingErrors.refused(
                     "a bind parameter that may name a global sequence ("

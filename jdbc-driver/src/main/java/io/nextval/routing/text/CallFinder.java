@@ -30,15 +30,15 @@ final class CallFinder {
             Set.of("advance", "settle", "void", "settled", "forget");
 
     private final SqlText sql;
-    private final Names names;
+    private final NameResolver names;
     private final List<SequenceCall> calls = new ArrayList<>();
 
-    private CallFinder(SqlText sql, Names names) {
+    private CallFinder(SqlText sql, NameResolver names) {
         this.sql = sql;
         this.names = names;
     }
 
-    static List<SequenceCall> find(SqlText sql, Names names) throws SQLException {
+    static List<SequenceCall> find(SqlText sql, NameResolver names) throws SQLException {
         CallFinder finder = new CallFinder(sql, names);
         int index = 0;
         while (index < sql.size()) {

@@ -15,19 +15,19 @@ final class NameExpression {
     private static final String PLACES = "%$:?#{";
 
     private final SqlText sql;
-    private final Names names;
+    private final NameResolver names;
     private final StringBuilder name = new StringBuilder();
     private boolean known = true;
     private int parameter;
     private int depth;
 
-    private NameExpression(SqlText sql, Names names) {
+    private NameExpression(SqlText sql, NameResolver names) {
         this.sql = sql;
         this.names = names;
     }
 
     /** Resolves the name in the tokens from {@code from} up to, but excluding, {@code to}. */
-    static Named read(SqlText sql, int from, int to, Names names) throws SQLException {
+    static Named read(SqlText sql, int from, int to, NameResolver names) throws SQLException {
         NameExpression expression = new NameExpression(sql, names);
         expression.expression(from, to);
         String name = expression.name.toString();

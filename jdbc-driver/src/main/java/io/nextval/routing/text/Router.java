@@ -55,7 +55,7 @@ public final class Router {
         }
         Route route = known.get(sql);
         if (route == null) {
-            Names names = new Names(vendor, listed, tables);
+            NameResolver names = new NameResolver(vendor, listed, tables);
             route = find(new SqlText(sql, vendor), names);
             if (known.size() >= REMEMBERED_MAX) {
                 known.clear();
@@ -73,7 +73,7 @@ public final class Router {
         List<GlobalName> drawn = new ArrayList<>();
         if (expression != null && Hints.mayUseSequences(expression)) {
             SqlText sql = new SqlText("SELECT " + expression, vendor);
-            for (SequenceCall call : CallFinder.find(sql, new Names(vendor, listed, tables))) {
+            for (SequenceCall call : CallFinder.find(sql, new NameResolver(vendor, listed, tables))) {
                 GlobalName sequence = call.sequence();
                 if (sequence != null && call.kind() == SequenceCall.Kind.NEXT) {
                     drawn.add(sequence);
@@ -83,7 +83,7 @@ public final class Router {
         return drawn;
     }
 
-    private Route find(SqlText sql, Names names) throws SQLException {
+    private Route find(SqlText sql, NameResolver names) throws SQLException {
         Route route = plain(sql, names);
         boolean toCluster = !(route instanceof Route.Local || route instanceof Route.Merged);
         return toCluster && sql.hasCodeInComments()
@@ -93,7 +93,7 @@ public final class Router {
                 : route;
     }
 
-    private Route plain(SqlText sql, Names names) throws SQLException {
+    private Route plain(SqlText sql, NameResolver names) throws SQLException {
         boolean several = isSeveral(sql);
         Route command = SequenceCommand.route(sql.forCluster(), listed);
         if (command != null && !command.equals(Route.UNTOUCHED)) {

@@ -14,7 +14,7 @@ final class SequenceState {
     private SequenceState() {}
 
     /** The route of such a query, or null for any other statement. */
-    static @Nullable Route route(SqlText sql, Names names) throws SQLException {
+    static @Nullable Route route(SqlText sql, NameResolver names) throws SQLException {
         int from = sql.vendor() == Vendor.POSTGRESQL ? CatalogQuery.from(sql, 0) : -1;
         SqlText.Name table = from < 0 || !sql.isWord(0, "select") ? null : sql.name(from + 1);
         boolean function = table != null && sql.isSymbol(table.next(), "(");

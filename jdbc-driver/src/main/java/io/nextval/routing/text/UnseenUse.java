@@ -40,14 +40,14 @@ final class UnseenUse {
     private static final List<String> RUNNING_IN_CODE =
             List.of("exec", "prepare", "query", "immediate", "dblink");
 
-    private final Names names;
+    private final NameResolver names;
 
-    private UnseenUse(Names names) {
+    private UnseenUse(NameResolver names) {
         this.names = names;
     }
 
     /** Returns why the statement is rejected, or null if it has no such use. */
-    static @Nullable String refusal(SqlText sql, List<SequenceCall> calls, Names names)
+    static @Nullable String refusal(SqlText sql, List<SequenceCall> calls, NameResolver names)
             throws SQLException {
         UnseenUse use = new UnseenUse(names);
         for (SequenceCall call : calls) {

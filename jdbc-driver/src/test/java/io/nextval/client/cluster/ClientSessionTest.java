@@ -51,14 +51,14 @@ class ClientSessionTest {
         long first = take().call();
         take();
         take();
-        session.settle(first + 1);
-        session.settle(first + 2);
-        session.settle(first + 2);
+        session.acknowledge(first + 1);
+        session.acknowledge(first + 2);
+        session.acknowledge(first + 2);
         assertThat(take().answeredBelow()).isEqualTo(first);
-        session.settle(first);
+        session.acknowledge(first);
         assertThat(take().answeredBelow()).isEqualTo(first + 3);
-        session.settle(first);
-        session.settle(first + 3);
+        session.acknowledge(first);
+        session.acknowledge(first + 3);
         assertThat(take()).isEqualTo(new Ticket(7, first + 5, first + 4));
     }
 
@@ -69,9 +69,9 @@ class ClientSessionTest {
             take();
         }
         assertThat(session.tryTake()).isNull();
-        session.settle(first + 1);
+        session.acknowledge(first + 1);
         assertThat(session.take(Deadline.after(1_000_000))).isNull();
-        session.settle(first);
+        session.acknowledge(first);
         assertThat(take().answeredBelow()).isEqualTo(first + 2);
         assertThat(session.take(Deadline.after(1_000_000))).isNotNull();
         assertThat(session.tryTake()).isNull();
@@ -86,9 +86,9 @@ class ClientSessionTest {
         assertThat(second).isEqualTo(new Ticket(7, first.call() + 1, first.call()));
 
         session.drain();
-        session.settle(first.call());
+        session.acknowledge(first.call());
         assertThat(session.tryTake()).isNull();
-        session.settle(second.call());
+        session.acknowledge(second.call());
 
         Ticket next = requireNonNull(session.tryTake());
         assertThat(next.call()).isGreaterThan(second.call() + 1).isEqualTo(next.answeredBelow());

@@ -13,7 +13,7 @@ import io.nextval.sql.reading.query.SelectReader;
 import io.nextval.sql.reading.query.SequenceCalls;
 import io.nextval.sql.reading.query.SetConfigReader;
 import io.nextval.sql.reading.term.Expected;
-import io.nextval.sql.reading.term.Names;
+import io.nextval.sql.reading.term.NameReader;
 import io.nextval.sql.statement.AccountCall;
 import io.nextval.sql.statement.CounterCall;
 import io.nextval.sql.statement.Explain;
@@ -118,7 +118,7 @@ public final class StatementReader {
             "docs/reference/expressions.md lists what a query with sequence functions may contain";
 
     private final SourceText source;
-    private final Names names;
+    private final NameReader names;
 
     private final boolean computed;
 
@@ -128,7 +128,7 @@ public final class StatementReader {
     public StatementReader(SourceText source, boolean computed) {
         this.computed = computed;
         this.source = source;
-        this.names = new Names(source);
+        this.names = new NameReader(source);
     }
 
     /**

@@ -6,7 +6,7 @@ import io.nextval.sql.error.SqlState;
 import io.nextval.sql.model.Identifier;
 import io.nextval.sql.model.QualifiedName;
 import io.nextval.sql.reading.term.Expected;
-import io.nextval.sql.reading.term.Names;
+import io.nextval.sql.reading.term.NameReader;
 import io.nextval.sql.reading.term.Numbers;
 import io.nextval.sql.text.PostgresWords;
 import io.nextval.sql.text.Scanner;
@@ -142,7 +142,7 @@ final class Tokens {
     /** Reads the name of a sequence, with its schema or without. */
     QualifiedName qualifiedName() throws SqlException {
         int position = position();
-        return Names.qualified(parts(), position);
+        return NameReader.qualified(parts(), position);
     }
 
     /** Reads the name of a column with its table's, which may have a schema. */

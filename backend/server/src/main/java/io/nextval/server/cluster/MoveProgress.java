@@ -38,10 +38,10 @@ public record MoveProgress(
         Map<Integer, String> splits) {
 
     /** The progress of a cluster that has no slot map yet. */
-    public static final MoveProgress NONE = settled(List.of());
+    public static final MoveProgress NONE = idle(List.of());
 
     /** The progress of a slot map for which no move is planned. */
-    public static MoveProgress settled(List<SlotRun> slots) {
+    public static MoveProgress idle(List<SlotRun> slots) {
         return new MoveProgress(slots, 0, null, List.of(), 0, false, "", Map.of());
     }
 

@@ -74,7 +74,7 @@ public final class Dispatcher implements RequestHandler, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Dispatcher.class);
     private static final int PARSERS = 2;
     private static final long LOOK_MILLIS = 100;
-    private static final long SETTLED_MILLIS = 2_000;
+    private static final long WARM_UP_DELAY_MILLIS = 2_000;
 
     private static final long VALUES_MAX = ServerLimits.VALUES_PER_REQUEST.value();
 
@@ -115,7 +115,7 @@ public final class Dispatcher implements RequestHandler, AutoCloseable {
      */
     private void warmUpLater() {
         boolean serves = view.replicas().stream().allMatch(GroupReplica::hasAppliedTerm);
-        Background.after(serves ? SETTLED_MILLIS : LOOK_MILLIS, TimeUnit.MILLISECONDS)
+        Background.after(serves ? WARM_UP_DELAY_MILLIS : LOOK_MILLIS, TimeUnit.MILLISECONDS)
                 .execute(serves ? this::warmUp : this::warmUpLater);
     }
 
@@ -146,7 +146,7 @@ public final class Dispatcher implements RequestHandler, AutoCloseable {
         } else if (request instanceof NextByName r) {
             nextByName(r, requestId, replies);
         } else if (request instanceof NumberFor r) {
-            settle(statements.numberFor(r, replies.client()), requestId, replies);
+            carryOut(statements.numberFor(r, replies.client()), requestId, replies);
         } else if (request instanceof SetValue r) {
             setValue(r, requestId, replies);
         } else if (request instanceof Reserve r) {
@@ -213,7 +213,7 @@ public final class Dispatcher implements RequestHandler, AutoCloseable {
         if (number == null) {
             parse(requestId, replies, () -> statements.execute(r, replies.client()));
         } else {
-            settle(number, requestId, replies);
+            carryOut(number, requestId, replies);
         }
     }
 
@@ -308,7 +308,7 @@ public final class Dispatcher implements RequestHandler, AutoCloseable {
         propose(group, named, AnswerMessages.NONE, requestId, replies);
     }
 
-    private void settle(Outcome outcome, int requestId, Replies replies) {
+    private void carryOut(Outcome outcome, int requestId, Replies replies) {
         if (outcome instanceof Outcome.Answered answered) {
             replies.reply(requestId, unlessBootstrapping(answered.frame()));
         } else if (outcome instanceof Outcome.Proposed proposed) {
@@ -317,19 +317,19 @@ public final class Dispatcher implements RequestHandler, AutoCloseable {
             }
             propose(proposed.group(), proposed.command(), proposed.messages(), requestId, replies);
         } else if (outcome instanceof Outcome.Noted noted) {
-            settle(noted.outcome(), requestId, noted.note().on(replies, events));
+            carryOut(noted.outcome(), requestId, noted.note().on(replies, events));
         } else if (outcome instanceof Outcome.Shown shown) {
-            settle(shown.outcome(), requestId, shown.way().apply(replies));
+            carryOut(shown.outcome(), requestId, shown.way().apply(replies));
         } else if (outcome instanceof Outcome.Later later) {
             var unused =
                     later.outcome()
                             .whenComplete(
-                                    (settled, problem) -> {
+                                    (ready, problem) -> {
                                         if (problem == null) {
                                             answer(
                                                     requestId,
                                                     replies,
-                                                    () -> settle(settled, requestId, replies));
+                                                    () -> carryOut(ready, requestId, replies));
                                         } else {
                                             replies.reply(requestId, FailureFrames.of(problem));
                                         }
@@ -427,7 +427,7 @@ public final class Dispatcher implements RequestHandler, AutoCloseable {
     private void parse(int requestId, Replies replies, Supplier<Outcome> work) {
         try {
             parsers.execute(
-                    () -> answer(requestId, replies, () -> settle(work.get(), requestId, replies)));
+                    () -> answer(requestId, replies, () -> carryOut(work.get(), requestId, replies)));
         } catch (RejectedExecutionException e) {
             replies.reply(requestId, TOO_MANY_TEXTS);
         }

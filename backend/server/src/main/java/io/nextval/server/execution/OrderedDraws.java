@@ -83,7 +83,7 @@ final class OrderedDraws {
             return resolve(noted.outcome(), id, replies);
         } else if (outcome instanceof Outcome.Later later) {
             return later.outcome()
-                    .thenCompose(settled -> resolve(settled, id, replies))
+                    .thenCompose(ready -> resolve(ready, id, replies))
                     .exceptionally(
                             problem ->
                                     new Draw(

@@ -19,7 +19,7 @@ public final class SlowCalls {
     private static final Logger LOG = LoggerFactory.getLogger(SlowCalls.class);
 
     /** Resolves sequence ids to names. */
-    public interface Names {
+    public interface NameLookup {
         /** Returns the name of the group's sequence with this id, or the id if it is gone. */
         String of(int group, long sequenceId);
     }
@@ -27,7 +27,7 @@ public final class SlowCalls {
     private final long limitNanos;
     private final LongAdder count = new LongAdder();
     private final AtomicInteger inThisSecond = new AtomicInteger();
-    private volatile Names names = (group, sequenceId) -> Long.toString(sequenceId);
+    private volatile NameLookup names = (group, sequenceId) -> Long.toString(sequenceId);
 
     /**
      * @param limitMillis the threshold; 0 disables the logging
@@ -38,7 +38,7 @@ public final class SlowCalls {
     }
 
     /** Sets the name resolver, once the node has joined its groups. */
-    public void nameBy(Names known) {
+    public void nameBy(NameLookup known) {
         names = known;
     }
 
@@ -48,7 +48,7 @@ public final class SlowCalls {
     }
 
     /** Counts a slow call. Its line is built and logged later, on a background thread. */
-    public void tell(Function<Names, String> line) {
+    public void tell(Function<NameLookup, String> line) {
         count.increment();
         int before = inThisSecond.getAndIncrement();
         if (before == 0) {

@@ -189,12 +189,12 @@ public final class GroupState implements OfflineTransfers.Group {
             return Answers.EXPIRED;
         }
         if (group == CATALOG_GROUP) {
-            catalog.tasks().settle(client.answers, ticket.answeredBelow());
+            catalog.tasks().acknowledge(client.answers, ticket.answeredBelow());
         }
-        clients.settle(client, ticket.answeredBelow());
+        clients.acknowledge(client, ticket.answeredBelow());
         long call = ticket.call();
         if (call < client.answeredBelow) {
-            return ClientRefusals.SETTLED;
+            return ClientRefusals.ACKNOWLEDGED;
         }
         Answer known = client.answers.find(call);
         if (known != null) {

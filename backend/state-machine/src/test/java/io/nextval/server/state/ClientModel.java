@@ -150,12 +150,12 @@ final class ClientModel {
         settledBelow.put(registration, below);
         Answer first = firstAnswers.get(new Call(registration, ticket.call()));
         if (ticket.call() < below) {
-            assertThat(answer).isEqualTo(ClientRefusals.SETTLED);
+            assertThat(answer).isEqualTo(ClientRefusals.ACKNOWLEDGED);
         } else if (first != null) {
             assertThat(answer).isEqualTo(first);
             retries++;
         } else if (!answer.equals(Answers.MOVED) && !answer.equals(Answers.BUSY)) {
-            assertThat(answer).isNotEqualTo(Answers.EXPIRED).isNotEqualTo(ClientRefusals.SETTLED);
+            assertThat(answer).isNotEqualTo(Answers.EXPIRED).isNotEqualTo(ClientRefusals.ACKNOWLEDGED);
             firstAnswers.put(new Call(registration, ticket.call()), answer);
             return true;
         }

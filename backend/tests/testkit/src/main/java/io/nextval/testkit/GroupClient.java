@@ -71,7 +71,7 @@ public final class GroupClient {
         }
     }
 
-    /** Whether a reply settles the request; if not, the same frame may be sent again. */
+    /** Whether a reply ends the request; if not, the same frame may be sent again. */
     public static boolean isDefinite(Frame reply) {
         if (reply instanceof Redirect redirect) {
             return redirect.reason() == RedirectReason.EXPIRED

@@ -4,7 +4,7 @@ import io.nextval.sql.error.Errors;
 import io.nextval.sql.error.SqlException;
 import io.nextval.sql.error.SqlLimits;
 import io.nextval.sql.error.SqlState;
-import io.nextval.sql.reading.term.Names;
+import io.nextval.sql.reading.term.NameReader;
 import io.nextval.sql.reading.term.Positions;
 import io.nextval.sql.statement.AccountCall;
 import io.nextval.sql.statement.AccountCall.Function;
@@ -22,10 +22,10 @@ import java.util.List;
 /** Finds the SELECT of nothing but a function of accounts in a tree. */
 public final class AccountCallReader {
     private final SourceText source;
-    private final Names names;
+    private final NameReader names;
     private final ExpressionReader expressions;
 
-    public AccountCallReader(SourceText source, Names names, boolean computed) {
+    public AccountCallReader(SourceText source, NameReader names, boolean computed) {
         this.source = source;
         this.names = names;
         this.expressions = new ExpressionReader(source, names, computed);

@@ -5,7 +5,7 @@ import io.nextval.sql.error.SqlException;
 import io.nextval.sql.error.SqlState;
 import io.nextval.sql.model.Days;
 import io.nextval.sql.model.Identifier;
-import io.nextval.sql.reading.term.Names;
+import io.nextval.sql.reading.term.NameReader;
 import io.nextval.sql.reading.term.Positions;
 import io.nextval.sql.statement.CounterArguments;
 import io.nextval.sql.statement.Expression;
@@ -36,13 +36,13 @@ final class ArgumentReader {
     static final List<Name> OF_VOID = List.of(Name.values());
 
     private final SourceText source;
-    private final Names names;
+    private final NameReader names;
     private final ExpressionReader expressions;
     private final List<SqlNode> positional = new ArrayList<>();
     private final List<NamedArgument> named = new ArrayList<>();
     private @Nullable SqlNode reason;
 
-    ArgumentReader(SourceText source, Names names, ExpressionReader expressions) {
+    ArgumentReader(SourceText source, NameReader names, ExpressionReader expressions) {
         this.source = source;
         this.names = names;
         this.expressions = expressions;

@@ -4,7 +4,7 @@ import io.nextval.sql.error.Errors;
 import io.nextval.sql.error.SqlException;
 import io.nextval.sql.error.SqlState;
 import io.nextval.sql.reading.term.Expected;
-import io.nextval.sql.reading.term.Names;
+import io.nextval.sql.reading.term.NameReader;
 import io.nextval.sql.reading.term.Positions;
 import io.nextval.sql.statement.AccountCall;
 import io.nextval.sql.statement.CounterCall;
@@ -23,10 +23,10 @@ import java.util.stream.Stream;
 /** Reads a SELECT of nextcode or peekcode, or of a sequence function with named arguments. */
 public final class CounterCallReader {
     private final SourceText source;
-    private final Names names;
+    private final NameReader names;
     private final ExpressionReader expressions;
 
-    public CounterCallReader(SourceText source, Names names, boolean computed) {
+    public CounterCallReader(SourceText source, NameReader names, boolean computed) {
         this.source = source;
         this.names = names;
         this.expressions = new ExpressionReader(source, names, computed);

@@ -4,7 +4,7 @@ import io.nextval.sql.error.Errors;
 import io.nextval.sql.error.SqlException;
 import io.nextval.sql.error.SqlState;
 import io.nextval.sql.model.Identifier;
-import io.nextval.sql.reading.term.Names;
+import io.nextval.sql.reading.term.NameReader;
 import io.nextval.sql.reading.term.Numbers;
 import io.nextval.sql.reading.term.Positions;
 import io.nextval.sql.statement.Expression;
@@ -38,7 +38,7 @@ final class ExpressionReader {
     private static final int SCALE_MAX = 1_000;
 
     private final SourceText source;
-    private final Names names;
+    private final NameReader names;
     private final FunctionReader functions;
     private final OperationReader operations;
     private final boolean computed;
@@ -46,11 +46,11 @@ final class ExpressionReader {
     private @Nullable String table;
     private List<Expression> columns = List.of();
 
-    ExpressionReader(SourceText source, Names names) {
+    ExpressionReader(SourceText source, NameReader names) {
         this(source, names, false);
     }
 
-    ExpressionReader(SourceText source, Names names, boolean computed) {
+    ExpressionReader(SourceText source, NameReader names, boolean computed) {
         this.computed = computed;
         this.operations = new OperationReader(source, this);
         this.source = source;
@@ -262,7 +262,7 @@ final class ExpressionReader {
                     : new Expression.CurrentValue(sequence);
         }
         List<String> parts = names.parts(identifier);
-        if (parts.size() == 1 && !Names.isQuoted(identifier, 0)) {
+        if (parts.size() == 1 && !NameReader.isQuoted(identifier, 0)) {
             switch (parts.get(0)) {
                 case "current_user",
                         "session_user",

@@ -3,7 +3,7 @@ package io.nextval.sql.reading.query;
 import io.nextval.sql.error.SqlException;
 import io.nextval.sql.model.Identifier;
 import io.nextval.sql.model.QualifiedName;
-import io.nextval.sql.reading.term.Names;
+import io.nextval.sql.reading.term.NameReader;
 import io.nextval.sql.statement.Expression;
 import io.nextval.sql.statement.ForwardSetval;
 import io.nextval.sql.statement.SequenceReference;
@@ -27,10 +27,10 @@ public final class ForwardSetvalReader {
     private static final String VALUE = "the value of setval";
 
     private final SourceText source;
-    private final Names names;
+    private final NameReader names;
     private final ExpressionReader expressions;
 
-    public ForwardSetvalReader(SourceText source, Names names) {
+    public ForwardSetvalReader(SourceText source, NameReader names) {
         this.source = source;
         this.names = names;
         this.expressions = new ExpressionReader(source, names, true);

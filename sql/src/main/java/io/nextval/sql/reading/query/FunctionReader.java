@@ -4,7 +4,7 @@ import io.nextval.sql.error.Errors;
 import io.nextval.sql.error.SqlException;
 import io.nextval.sql.error.SqlState;
 import io.nextval.sql.model.Identifier;
-import io.nextval.sql.reading.term.Names;
+import io.nextval.sql.reading.term.NameReader;
 import io.nextval.sql.reading.term.Numbers;
 import io.nextval.sql.reading.term.Positions;
 import io.nextval.sql.statement.Expression;
@@ -43,10 +43,10 @@ final class FunctionReader {
             Set.of("int2", "int4", "int8", "numeric", "text", "bool");
 
     private final SourceText source;
-    private final Names names;
+    private final NameReader names;
     private final ExpressionReader expressions;
 
-    FunctionReader(SourceText source, Names names, ExpressionReader expressions) {
+    FunctionReader(SourceText source, NameReader names, ExpressionReader expressions) {
         this.source = source;
         this.names = names;
         this.expressions = expressions;
@@ -149,7 +149,7 @@ final class FunctionReader {
         if (node instanceof SqlIdentifier identifier && !identifier.isStar()) {
             boolean reserved =
                     identifier.isSimple()
-                            && !Names.isQuoted(identifier, 0)
+                            && !NameReader.isQuoted(identifier, 0)
                             && !PostgresWords.isName(Identifier.fold(identifier.getSimple()));
             check(!reserved, message, hint, position);
             if (expressions.column(identifier) != null) {
@@ -160,7 +160,7 @@ final class FunctionReader {
         if (node.getKind() == SqlKind.LITERAL
                 && expressions.read(node) instanceof Expression.Literal literal
                 && literal.value() instanceof String text) {
-            return new SequenceReference.Named(Names.fromString(text, Positions.of(node, source)));
+            return new SequenceReference.Named(NameReader.fromString(text, Positions.of(node, source)));
         }
         Expression computed =
                 isComputed(node) ? expressions.argument(node, "the name of a sequence") : null;

@@ -3,7 +3,7 @@ package io.nextval.sql.reading.query;
 import io.nextval.sql.error.SqlException;
 import io.nextval.sql.model.Identifier;
 import io.nextval.sql.model.KeyText;
-import io.nextval.sql.reading.term.Names;
+import io.nextval.sql.reading.term.NameReader;
 import io.nextval.sql.reading.term.Positions;
 import io.nextval.sql.statement.Expression;
 import io.nextval.sql.statement.KeyArgument;
@@ -26,10 +26,10 @@ final class KeyReader {
             Set.of("int2", "int4", "int8", "numeric", "text", "bool");
 
     private final SourceText source;
-    private final Names names;
+    private final NameReader names;
     private final ExpressionReader expressions;
 
-    KeyReader(SourceText source, Names names, ExpressionReader expressions) {
+    KeyReader(SourceText source, NameReader names, ExpressionReader expressions) {
         this.names = names;
         this.source = source;
         this.expressions = expressions;

@@ -1,7 +1,7 @@
 package io.nextval.sql.reading.query;
 
 import io.nextval.sql.error.SqlException;
-import io.nextval.sql.reading.term.Names;
+import io.nextval.sql.reading.term.NameReader;
 import io.nextval.sql.text.KeywordNames;
 import io.nextval.sql.text.SourceText;
 
@@ -28,11 +28,11 @@ import java.util.List;
  * a::type} becomes a CAST with Calcite's type, and {@code a ILIKE b} a LIKE of lower case.
  */
 public final class QueryTree extends SqlBasicVisitor<@Nullable Void> {
-    private final Names names;
+    private final NameReader names;
     private @Nullable SqlException refusal;
 
     private QueryTree(SourceText source) {
-        this.names = new Names(source);
+        this.names = new NameReader(source);
     }
 
     /**

@@ -4,7 +4,7 @@ import io.nextval.sql.error.Errors;
 import io.nextval.sql.error.SqlException;
 import io.nextval.sql.error.SqlLimits;
 import io.nextval.sql.error.SqlState;
-import io.nextval.sql.reading.term.Names;
+import io.nextval.sql.reading.term.NameReader;
 import io.nextval.sql.reading.term.Positions;
 import io.nextval.sql.statement.Expression;
 import io.nextval.sql.statement.ExpressionText;
@@ -42,14 +42,14 @@ public final class SelectReader {
             Set.of(List.of("dual"), List.of("sys", "dual"), List.of("sysibm", "sysdummy1"));
 
     private final SourceText source;
-    private final Names names;
+    private final NameReader names;
     private final ExpressionReader expressions;
 
     private @Nullable SqlWithItem with;
     private List<SelectItem> subquery = List.of();
 
     /** A reader for one query; see {@link ExpressionReader} for {@code computed}. */
-    public SelectReader(SourceText source, Names names, boolean computed) {
+    public SelectReader(SourceText source, NameReader names, boolean computed) {
         this.source = source;
         this.names = names;
         this.expressions = new ExpressionReader(source, names, computed);

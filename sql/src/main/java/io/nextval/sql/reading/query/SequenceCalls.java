@@ -1,7 +1,7 @@
 package io.nextval.sql.reading.query;
 
 import io.nextval.sql.model.Identifier;
-import io.nextval.sql.reading.term.Names;
+import io.nextval.sql.reading.term.NameReader;
 
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlFunction;
@@ -35,7 +35,7 @@ public final class SequenceCalls extends SqlBasicVisitor<@Nullable Void> {
         int last = identifier.names.size() - 1;
         String name = Identifier.fold(identifier.names.get(last));
         return last > 0
-                && !Names.isQuoted(identifier, last)
+                && !NameReader.isQuoted(identifier, last)
                 && (name.equals("nextval") || name.equals("currval"));
     }
 

@@ -4,7 +4,7 @@ import io.nextval.sql.error.Errors;
 import io.nextval.sql.error.SqlException;
 import io.nextval.sql.error.SqlState;
 import io.nextval.sql.model.Identifier;
-import io.nextval.sql.reading.term.Names;
+import io.nextval.sql.reading.term.NameReader;
 import io.nextval.sql.statement.Expression;
 import io.nextval.sql.statement.SetConfig;
 import io.nextval.sql.text.SourceText;
@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds the SELECT of nothing but set_config in a tree, as pg_dump writes it. */
 public final class SetConfigReader {
-    private final Names names;
+    private final NameReader names;
     private final ExpressionReader expressions;
 
-    public SetConfigReader(SourceText source, Names names) {
+    public SetConfigReader(SourceText source, NameReader names) {
         this.names = names;
         this.expressions = new ExpressionReader(source, names);
     }

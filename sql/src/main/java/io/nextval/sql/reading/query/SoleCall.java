@@ -2,7 +2,7 @@ package io.nextval.sql.reading.query;
 
 import io.nextval.sql.error.SqlException;
 import io.nextval.sql.model.Identifier;
-import io.nextval.sql.reading.term.Names;
+import io.nextval.sql.reading.term.NameReader;
 
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlFunction;
@@ -23,7 +23,7 @@ import java.util.function.BiPredicate;
  */
 record SoleCall(SqlCall call, String function, @Nullable String alias, @Nullable SqlNode item) {
     /** Finds the first call in a tree that passes a test of its name; null if there is none. */
-    static @Nullable SoleCall find(SqlNode tree, Names names, BiPredicate<String, SqlCall> test)
+    static @Nullable SoleCall find(SqlNode tree, NameReader names, BiPredicate<String, SqlCall> test)
             throws SqlException {
         Finder finder = new Finder(test);
         tree.accept(finder);

@@ -67,22 +67,22 @@ final class ApplicationTriggers {
     private static final Pattern REPLACES =
             Pattern.compile("(?s)CREATE RULE .* ON (INSERT|UPDATE) TO .* DO INSTEAD ");
 
-    private final Subject subject;
+    private final TargetTable target;
     private final List<Code> all = new ArrayList<>();
 
     /** A trigger or a rule, whose source includes that of the routines that it calls. */
     private record Code(String kind, String name, String source) {}
 
-    ApplicationTriggers(Subject subject) throws SQLException {
-        this.subject = subject;
-        Dialect dialect = subject.dialect();
+    ApplicationTriggers(TargetTable target) throws SQLException {
+        this.target = target;
+        Dialect dialect = target.dialect();
         if (dialect instanceof PostgresDialect) {
-            String sql = POSTGRES.formatted(dialect.literal(subject.table()));
-            subject.session()
+            String sql = POSTGRES.formatted(dialect.literal(target.table()));
+            target.session()
                     .rows(sql)
                     .forEach(row -> all.add(new Code(row.get(0), row.get(1), row.get(2))));
         } else {
-            dialect.triggers(subject)
+            dialect.triggers(target)
                     .forEach(each -> all.add(new Code("trigger", each.name(), each.source())));
         }
         all.removeIf(code -> Guard.Role.of(code.source) != null);
@@ -92,10 +92,10 @@ final class ApplicationTriggers {
 
     private Map<String, String> routines() throws SQLException {
         Map<String, String> sources = new HashMap<>();
-        if (!(subject.dialect() instanceof SqliteDialect)) {
-            boolean isPostgres = subject.dialect() instanceof PostgresDialect;
+        if (!(target.dialect() instanceof SqliteDialect)) {
+            boolean isPostgres = target.dialect() instanceof PostgresDialect;
             for (List<String> row :
-                    subject.session().rows(isPostgres ? POSTGRES_ROUTINES : MYSQL_ROUTINES)) {
+                    target.session().rows(isPostgres ? POSTGRES_ROUTINES : MYSQL_ROUTINES)) {
                 sources.merge(
                         row.get(0).toLowerCase(Locale.ROOT), row.get(1) + '\n', String::concat);
             }
@@ -104,7 +104,7 @@ final class ApplicationTriggers {
     }
 
     private String withCalled(String source, Map<String, String> routines) {
-        boolean isMySql = subject.dialect() instanceof MySqlDialect;
+        boolean isMySql = target.dialect() instanceof MySqlDialect;
         List<String> sources = new ArrayList<>(List.of(source));
         Set<String> seen = new HashSet<>();
         for (int i = 0; i < sources.size(); i++) {
@@ -154,9 +154,9 @@ final class ApplicationTriggers {
     }
 
     private @Nullable String problem(String source, boolean isAttached, boolean becomesStrict) {
-        Field number = subject.number();
+        Field number = target.number();
         boolean addsVisibleColumn =
-                !subject.hasKeyColumn() && !(subject.dialect() instanceof MySqlDialect);
+                !target.hasKeyColumn() && !(target.dialect() instanceof MySqlDialect);
         if ((!isAttached || becomesStrict) && assigns(source, number)) {
             return "may set %s. Only the numbering may give numbers, so drop it if it gives them"
                     .formatted(number.name());
@@ -164,7 +164,7 @@ final class ApplicationTriggers {
             return "copies rows by the positions of their columns. Check that their target takes a row without a number"
                     + (addsVisibleColumn
                             ? ", and first add the column %s %s to the table that gets them"
-                                    .formatted(subject.keySql(), subject.key().type())
+                                    .formatted(target.keySql(), target.key().type())
                             : "");
         } else if (!isAttached && find(word(number.name()), source)) {
             return "names the column %s. Check that it works while a final row has no number, and when a later UPDATE stores the number"
@@ -181,7 +181,7 @@ final class ApplicationTriggers {
         String call = "\\bEXECUTE (FUNCTION|PROCEDURE) [^(]*+\\(.*";
         String problem =
                 "sets %s in an UPDATE, or has it as an argument. Check that it keeps the value when an UPDATE stores only the key or the number. Otherwise change it, or describe another column";
-        return subject.counterFields().stream()
+        return target.counterFields().stream()
                 .filter(field -> find("\\bUPDATE\\b", head))
                 .filter(field -> assigns(source, field) || find(call + word(field.name()), head))
                 .map(field -> problem.formatted(field.name()))
@@ -192,7 +192,7 @@ final class ApplicationTriggers {
         String rest = BY_NAME.matcher(source).replaceAll(" ");
         String readsTable =
                 "\\b(FROM|JOIN)\\s+(ONLY\\s+)?(\\S+\\.)?%s|\\bREFERENCING\\b|\\bTG_(TABLE_NAME|RELID|RELNAME)\\b|populate_record"
-                        .formatted(name(subject.catalog().relation().name()));
+                        .formatted(name(target.catalog().relation().name()));
         return EXPANDED.matcher(rest).find()
                 || (ALL_COLUMNS.matcher(rest).find() && find(readsTable, rest));
     }
@@ -206,7 +206,7 @@ final class ApplicationTriggers {
                 "((;|\\b(BEGIN|THEN|ELSE|LOOP))\\s*[\\w$\"]+|\\bSET\\s([^;]*?,)?\\s*NEW)\\.%1$s\\s*:?=|\\bINTO\\s+(STRICT\\s+)?([^\\s,;]+\\s*,\\s*)*[\\w$\"]+\\.%1$s|\\bNEW\\s*:?=[^;]*%1$s";
         String ofTable =
                 "\\bUPDATE\\s+(ONLY\\s+|OR\\s+\\w+\\s+)?(\\S+\\.)?(%2$s|[%%'])[^;]*?\\bSET\\s*(([^;]*?,\\s*)?%1$s\\s*=|\\([^)]*%1$s)";
-        String table = name(subject.catalog().relation().name());
+        String table = name(target.catalog().relation().name());
         return find((ofRow + '|' + ofTable).formatted(name(field.name()), table), source);
     }
 

@@ -24,30 +24,30 @@ import java.util.function.Consumer;
  */
 public final class Attachment {
     private final Request request;
-    private final List<Subject> subjects;
+    private final List<TargetTable> targets;
     private final SequencePlan sequence;
     private final Counters counters;
     private final Report report;
     private final Findings findings = new Findings();
     private final List<TablePlan> tables = new ArrayList<>();
 
-    private Attachment(Request request, Session cluster, List<Subject> subjects, Streams streams)
+    private Attachment(Request request, Session cluster, List<TargetTable> targets, Streams streams)
             throws SQLException {
         List<SequencePlan> plans = new ArrayList<>();
-        for (Subject subject : subjects) {
-            plans.add(SequencePlan.of(cluster, subject, request.sequenceOptions()));
+        for (TargetTable target : targets) {
+            plans.add(SequencePlan.of(cluster, target, request.sequenceOptions()));
             if (!plans.get(0).statements().equals(plans.get(plans.size() - 1).statements())) {
-                throw Subject.refusal(
-                        subject.described(),
+                throw TargetTable.refusal(
+                        target.described(),
                         "either all tables of a sequence have a series-column, or none");
             }
         }
         this.request = request;
-        this.subjects = subjects;
+        this.targets = targets;
         this.sequence = plans.get(0);
         this.counters =
                 new Counters(
-                        cluster, subjects.get(0).described().sequenceName(), sequence.definition());
+                        cluster, targets.get(0).described().sequenceName(), sequence.definition());
         this.report = new Report(streams, "");
     }
 
@@ -56,13 +56,13 @@ public final class Attachment {
             throws IOException, SQLException, InterruptedException {
         List<Session> sessions = new ArrayList<>();
         try {
-            List<Subject> subjects = new ArrayList<>();
+            List<TargetTable> targets = new ArrayList<>();
             for (Request.Table table : request.tables()) {
                 Session session = Session.open(table.described().database());
                 sessions.add(session);
-                subjects.add(inspect(request, session, table.described()));
+                targets.add(inspect(request, session, table.described()));
             }
-            return new Attachment(request, new Session(cluster), subjects, streams).run();
+            return new Attachment(request, new Session(cluster), targets, streams).run();
         } finally {
             for (Session session : sessions) {
                 session.close();
@@ -70,25 +70,25 @@ public final class Attachment {
         }
     }
 
-    private static Subject inspect(Request request, Session session, InvoiceTable table) {
-        Subject subject;
+    private static TargetTable inspect(Request request, Session session, InvoiceTable table) {
+        TargetTable target;
         try {
-            subject = Subject.inspect(session, table);
+            target = TargetTable.inspect(session, table);
         } catch (SQLException e) {
             throw Database.isOfServer(e)
                     ? new StartupException(
                             StartupException.EXIT_ADDRESS, table.database().words(e), e)
-                    : Subject.refusal(table, table.database().words(e));
+                    : TargetTable.refusal(table, table.database().words(e));
         }
-        if (request.notifies() && !(subject.dialect() instanceof PostgresDialect)) {
-            throw Subject.refusal(table, "only PostgreSQL has notifications. Leave out --notify");
-        } else if (request.switches() && !subject.hasKeyColumn()) {
-            throw Subject.refusal(
+        if (request.notifies() && !(target.dialect() instanceof PostgresDialect)) {
+            throw TargetTable.refusal(table, "only PostgreSQL has notifications. Leave out --notify");
+        } else if (request.switches() && !target.hasKeyColumn()) {
+            throw TargetTable.refusal(
                     table,
                     "it has no column %s yet, so no instance can use it. Run the command without --switch first"
-                            .formatted(subject.keySql()));
+                            .formatted(target.keySql()));
         }
-        return subject;
+        return target;
     }
 
     /** Whether an earlier run has written this file. */
@@ -102,7 +102,7 @@ public final class Attachment {
     private int run() throws IOException, SQLException, InterruptedException {
         boolean applies;
         try (CounterComparison comparison =
-                CounterComparison.withHistory(counters, sequence.exists(), subjects)) {
+                CounterComparison.withHistory(counters, sequence.exists(), targets)) {
             plan(comparison);
             boolean beginsSwitch = tables.get(0).beginsSwitch();
             for (TablePlan table : tables) {
@@ -140,31 +140,31 @@ public final class Attachment {
         for (TablePlan table : tables) {
             table.summarize();
             findings.addAll(
-                    tables.size() == 1 ? "" : table.subject().described() + ": ", table.findings());
+                    tables.size() == 1 ? "" : table.target().described() + ": ", table.findings());
         }
         return conclude(applies);
     }
 
     private void plan(CounterComparison comparison) throws SQLException {
-        for (int i = 0; i < subjects.size(); i++) {
+        for (int i = 0; i < targets.size(); i++) {
             RowCounts counts = comparison.numbers().counts(i);
-            Subject subject = subjects.get(i);
+            TargetTable target = targets.get(i);
             Report own =
                     new Report(
                             report.streams(),
-                            subjects.size() == 1 ? "" : ": " + subject.described());
+                            targets.size() == 1 ? "" : ": " + target.described());
             TablePlan table =
                     new TablePlan(
                             request,
                             request.tables().get(i),
-                            subject,
+                            target,
                             sequence,
                             counters,
                             counts,
                             own);
-            if (table.beginsSwitch() && subjects.size() > 1) {
-                throw Subject.refusal(
-                        table.subject().described(),
+            if (table.beginsSwitch() && targets.size() > 1) {
+                throw TargetTable.refusal(
+                        table.target().described(),
                         "it is being numbered without a key column. Switch it first, with a command of its own");
             }
             tables.add(table);
@@ -205,11 +205,11 @@ public final class Attachment {
         }
     }
 
-    private List<Subject> inspectAgain() throws SQLException {
-        List<Subject> now = new ArrayList<>();
-        for (Subject subject : subjects) {
-            InvoiceTable keyed = subject.described().withKey(subject.keySql());
-            now.add(Subject.inspect(subject.session(), keyed));
+    private List<TargetTable> inspectAgain() throws SQLException {
+        List<TargetTable> now = new ArrayList<>();
+        for (TargetTable target : targets) {
+            InvoiceTable keyed = target.described().withKey(target.keySql());
+            now.add(TargetTable.inspect(target.session(), keyed));
         }
         return now;
     }
@@ -291,7 +291,7 @@ public final class Attachment {
         } else if (!warnings.isEmpty()) {
             report.line("The changes above were made. The findings need your attention.");
         } else {
-            subjects.forEach(each -> report.line("The " + each.described() + " is attached."));
+            targets.forEach(each -> report.line("The " + each.described() + " is attached."));
         }
         return warnings.isEmpty() ? StartupException.EXIT_OK : StartupException.EXIT_FAILURE;
     }

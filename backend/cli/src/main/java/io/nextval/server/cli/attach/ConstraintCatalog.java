@@ -69,7 +69,7 @@ final class ConstraintCatalog {
 
     record Constraint(String name, Kind kind, String sql) {}
 
-    private final Subject subject;
+    private final TargetTable target;
     private final TableCatalog catalog;
     private final Set<Constraint> all = new LinkedHashSet<>();
     private final Set<String> exclusions = new HashSet<>();
@@ -77,16 +77,16 @@ final class ConstraintCatalog {
     /** The expressions of the generated columns that depend on the number, in their order. */
     private final Map<Field, String> generated = new LinkedHashMap<>();
 
-    ConstraintCatalog(Subject subject) throws SQLException {
-        this.subject = subject;
-        this.catalog = subject.catalog();
-        Dialect dialect = subject.dialect();
+    ConstraintCatalog(TargetTable target) throws SQLException {
+        this.target = target;
+        this.catalog = target.catalog();
+        Dialect dialect = target.dialect();
         if (dialect instanceof PostgresDialect) {
             String sql =
                     POSTGRES.formatted(
-                            dialect.literal(subject.table()),
-                            dialect.literal(subject.number().name()));
-            for (List<String> row : subject.session().rows(sql)) {
+                            dialect.literal(target.table()),
+                            dialect.literal(target.number().name()));
+            for (List<String> row : target.session().rows(sql)) {
                 if (row.get(1).equals("EXCLUSION")) {
                     exclusions.add(row.get(0));
                 } else {
@@ -95,12 +95,12 @@ final class ConstraintCatalog {
             }
             catalog.fields().forEach(field -> addGenerated(field, field.expression()));
         } else {
-            items(subject.definition()).forEach(this::readItem);
+            items(target.definition()).forEach(this::readItem);
             Relation table = catalog.relation();
             String schema = table.schema() == null ? "DATABASE()" : dialect.literal(table.schema());
             String sql = dialect instanceof MySqlDialect ? MYSQL_REFERENCES : SQLITE_REFERENCES;
             for (List<String> row :
-                    subject.session().rows(sql.formatted(dialect.literal(table.name()), schema))) {
+                    target.session().rows(sql.formatted(dialect.literal(table.name()), schema))) {
                 all.add(new Constraint(row.get(0), Kind.OPAQUE, dialect.quoted(row.get(1))));
             }
         }
@@ -122,7 +122,7 @@ final class ConstraintCatalog {
 
     boolean dependsOnNumber(String sql) {
         return catalog.mentioned(sql).stream()
-                .anyMatch(field -> field.equals(subject.number()) || generated.containsKey(field));
+                .anyMatch(field -> field.equals(target.number()) || generated.containsKey(field));
     }
 
     private void addGenerated(@Nullable Field field, @Nullable String sql) {
@@ -138,7 +138,7 @@ final class ConstraintCatalog {
         List<String> terms = new ArrayList<>(List.of(isIn));
         for (String written : index.parts()) {
             // SQLite shows each expression of an index as the list of all its parts.
-            boolean isList = subject.dialect() instanceof SqliteDialect && written.startsWith("(");
+            boolean isList = target.dialect() instanceof SqliteDialect && written.startsWith("(");
             for (String item : isList ? items(written) : List.of(written)) {
                 String part = item.replaceFirst("(?i)\\s+(asc|desc)$", "");
                 if (dependsOnNumber(part) && catalog.field(part) == null) {
@@ -179,7 +179,7 @@ final class ConstraintCatalog {
                     clause.group(1) != null
                             ? catalog.storedName(item.substring(clause.start(1), clause.end(1)))
                             : column == null ? null : column.name();
-            name = name == null ? "unnamed_" + Names.digest(sql) : name;
+            name = name == null ? "unnamed_" + NameAllocator.digest(sql) : name;
             if (word.equals("AS")) {
                 addGenerated(column, sql);
             } else if (!word.isEmpty()) {
@@ -187,7 +187,7 @@ final class ConstraintCatalog {
                         new Constraint(
                                 name, word.equals("CHECK") ? Kind.CONDITION : Kind.OPAQUE, sql));
             } else if (column != null) {
-                all.add(new Constraint(name, Kind.OPAQUE, subject.dialect().quoted(column.name())));
+                all.add(new Constraint(name, Kind.OPAQUE, target.dialect().quoted(column.name())));
             }
         }
     }
@@ -226,6 +226,6 @@ final class ConstraintCatalog {
     }
 
     private Matcher texts(String sql) {
-        return (subject.dialect() instanceof MySqlDialect ? MYSQL_TEXT : SQLITE_TEXT).matcher(sql);
+        return (target.dialect() instanceof MySqlDialect ? MYSQL_TEXT : SQLITE_TEXT).matcher(sql);
     }
 }

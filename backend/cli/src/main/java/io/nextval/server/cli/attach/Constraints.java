@@ -51,14 +51,14 @@ final class Constraints {
             Pattern.compile(
                     "(?i)\\b(coalesce|ifnull|i?if|case|concat\\w*|num_\\w+|greatest|least|isnull|notnull|typeof|IS\\s++(?!(NOT\\s++)?NULL))\\b|<=>");
 
-    private final Subject subject;
+    private final TargetTable target;
     private final ConstraintCatalog catalog;
     private final String unknownRow;
 
-    Constraints(Subject subject) throws SQLException {
-        this.subject = subject;
-        this.catalog = new ConstraintCatalog(subject);
-        this.unknownRow = subject.unknownRow();
+    Constraints(TargetTable target) throws SQLException {
+        this.target = target;
+        this.catalog = new ConstraintCatalog(target);
+        this.unknownRow = target.unknownRow();
     }
 
     /**
@@ -92,23 +92,23 @@ final class Constraints {
     /** Returns a number for the newest final row as a literal; null if its text is secret. */
     private @Nullable String sample(Counters counters, long rank, Findings findings)
             throws SQLException {
-        SqlTable rows = subject.rows();
+        SqlTable rows = target.rows();
         if (!rows.shape().storesText()) {
             return Long.toString(counters.rank(rank));
         }
         String from = newest(rows.description().isFinal(), 1);
         String sql = "SELECT " + rows.queries().columns(false) + " FROM " + from;
         List<Document> newest =
-                rows.queries().select(subject.session().connection(), sql, List.of(), 0);
+                rows.queries().select(target.session().connection(), sql, List.of(), 0);
         String text = counters.text(rank, newest.isEmpty() ? Document.of("", null) : newest.get(0));
         if (text != null
-                && !(subject.dialect() instanceof SqliteDialect)
-                && text.codePointCount(0, text.length()) > Subject.length(subject.number())) {
+                && !(target.dialect() instanceof SqliteDialect)
+                && text.codePointCount(0, text.length()) > TargetTable.length(target.number())) {
             findings.harms.add(
                     "the column %s (%s) is too short for a number such as %s. Widen it"
-                            .formatted(subject.columns().number(), subject.number().type(), text));
+                            .formatted(target.columns().number(), target.number().type(), text));
         }
-        return text == null ? null : subject.dialect().literal(text);
+        return text == null ? null : target.dialect().literal(text);
     }
 
     private @Nullable String problem(Constraint constraint, @Nullable String number)
@@ -123,9 +123,9 @@ final class Constraints {
                         : constraint.sql();
         boolean isAlone = isOfNumberAlone(sql);
         try {
-            Set<String> real = results(sql, subject.blank(), newest(subject.isFinal(), ROWS));
-            Set<String> unknown = results(withoutNullTests(sql), subject.blank(), unknownRow);
-            String next = isAlone ? unknownRow : newest(subject.isFinal(), 1);
+            Set<String> real = results(sql, target.blank(), newest(target.isFinal(), ROWS));
+            Set<String> unknown = results(withoutNullTests(sql), target.blank(), unknownRow);
+            String next = isAlone ? unknownRow : newest(target.isFinal(), 1);
             Set<String> numbered = number == null ? Set.of() : results(sql, number, next);
             boolean hidesNull = HIDES_NULL.matcher(sql).find();
             boolean holdsAlways =
@@ -134,7 +134,7 @@ final class Constraints {
                                     || (constraint.kind() == Kind.UNIQUE && !real.isEmpty()));
             boolean ignoresNumber =
                     real.contains(UNKNOWN)
-                            && subject.blank().equals("NULL")
+                            && target.blank().equals("NULL")
                             && !hidesNull
                             && !ANY_NULL_TEST.matcher(withoutNullTests(sql)).find();
             boolean fails = real.contains(FALSE) || (isAlone && unknown.contains(FALSE));
@@ -144,7 +144,7 @@ final class Constraints {
             } else if (constraint.kind() == Kind.UNIQUE) {
                 return fails || isUndecided
                         ? "can refuse a second row that waits for its number. Let %s be NULL, and leave out placeholder, or replace the constraint by a unique index that leaves out the rows without a number"
-                                .formatted(subject.columns().number())
+                                .formatted(target.columns().number())
                         : null;
             } else if (fails) {
                 return "refuses a final row without a number" + remedy;
@@ -163,7 +163,7 @@ final class Constraints {
                 throw e;
             }
             return "fails for a row without a number, or with a new one (%s)%s"
-                    .formatted(subject.described().database().words(e), remedy);
+                    .formatted(target.described().database().words(e), remedy);
         }
     }
 
@@ -172,15 +172,15 @@ final class Constraints {
      * columns of {@code touch} are left to the trial on a final row, which has them set.
      */
     private boolean mayRefuse(String sql, String number) throws SQLException {
-        Set<Field> others = new HashSet<>(subject.catalog().mentioned(sql));
+        Set<Field> others = new HashSet<>(target.catalog().mentioned(sql));
         others.removeIf(field -> !isOther(quoted(field)));
-        others.removeAll(subject.counterFields());
+        others.removeAll(target.counterFields());
         others.removeAll(
-                subject.catalog().mentioned(Objects.toString(subject.columns().touch(), "")));
+                target.catalog().mentioned(Objects.toString(target.columns().touch(), "")));
         if (others.isEmpty() || results(withoutNullTests(sql), number, unknownRow).contains(TRUE)) {
             return false;
         }
-        return !subject.catalog().mentioned(subject.isFinal()).containsAll(others)
+        return !target.catalog().mentioned(target.isFinal()).containsAll(others)
                 || !holdsForFinalRows(sql);
     }
 
@@ -191,9 +191,9 @@ final class Constraints {
                         .matcher(sql)
                         .replaceAll(
                                 test ->
-                                        !subject.number()
+                                        !target.number()
                                                         .equals(
-                                                                subject.catalog()
+                                                                target.catalog()
                                                                         .field(test.group(1)))
                                                 ? "$0"
                                                 : test.group().matches("(?is).*\\sNOT\\s+NULL")
@@ -209,12 +209,12 @@ final class Constraints {
                                                                 ? "IN ($2$3)"
                                                                 : "NOT IN ($2$3)"))
                         .replaceAll("$1$2");
-        return Overlap.of(subject, '(' + subject.isFinal() + ") AND (NOT (" + plain + "))")
+        return Overlap.of(target, '(' + target.isFinal() + ") AND (NOT (" + plain + "))")
                 == Overlap.NONE;
     }
 
     private boolean isOfNumberAlone(String sql) {
-        return subject.catalog().mentioned(sql).equals(Set.of(subject.number()));
+        return target.catalog().mentioned(sql).equals(Set.of(target.number()));
     }
 
     /** Makes it unknown whether the other columns are NULL. */
@@ -223,12 +223,12 @@ final class Constraints {
     }
 
     private boolean isOther(String column) {
-        return subject.catalog().field(column) != null && !catalog.dependsOnNumber(column);
+        return target.catalog().field(column) != null && !catalog.dependsOnNumber(column);
     }
 
     private String newest(String condition, int count) {
         return "%s WHERE %s ORDER BY %s DESC LIMIT %s"
-                .formatted(subject.table(), condition, subject.columns().id(), count);
+                .formatted(target.table(), condition, target.columns().id(), count);
     }
 
     /** Returns the values of a condition for some rows, as if each had this number. */
@@ -238,29 +238,29 @@ final class Constraints {
         StringBuilder rows =
                 new StringBuilder(
                         "SELECT CASE WHEN 1 = 0 THEN %1$s ELSE %2$s END AS %1$s"
-                                .formatted(quoted(subject.number()), number));
+                                .formatted(quoted(target.number()), number));
         for (Field field :
-                subject.catalog()
+                target.catalog()
                         .mentioned(condition + ' ' + String.join(" ", generated.values()))) {
-            if (!field.equals(subject.number()) && !generated.containsKey(field)) {
+            if (!field.equals(target.number()) && !generated.containsKey(field)) {
                 rows.append(", ").append(quoted(field));
             }
         }
         rows.append(" FROM ").append(from);
         for (Map.Entry<Field, String> each : generated.entrySet()) {
             String column = each.getValue() + " AS " + quoted(each.getKey());
-            rows.insert(0, "SELECT " + subject.alias() + ".*, " + column + " FROM (");
-            rows.append(") AS ").append(subject.alias());
+            rows.insert(0, "SELECT " + target.alias() + ".*, " + column + " FROM (");
+            rows.append(") AS ").append(target.alias());
         }
         String query =
                 "SELECT DISTINCT CASE WHEN (%1$s) THEN 1 WHEN NOT (%1$s) THEN 0 ELSE 2 END FROM (%2$s) AS %3$s"
-                        .formatted(condition, rows, subject.alias());
-        return subject.readOnly(List.of(), query).stream()
+                        .formatted(condition, rows, target.alias());
+        return target.readOnly(List.of(), query).stream()
                 .map(row -> row.get(0))
                 .collect(Collectors.toSet());
     }
 
     private String quoted(Field field) {
-        return subject.dialect().quoted(field.name());
+        return target.dialect().quoted(field.name());
     }
 }

@@ -132,7 +132,7 @@ public final class CounterComparison implements AutoCloseable {
             comparison.repeats = sink;
             for (InvoiceTable table : tables) {
                 try (Session session = new Session(table.database().connect())) {
-                    SqlTable rows = Subject.rows(session, table);
+                    SqlTable rows = TargetTable.rows(session, table);
                     comparison.numbers.read(rows, new RowCounts(" of " + table));
                     // Only guards show whether the other rows belong to another sequence.
                     if (isGuarded(session, table, rows)) {
@@ -164,15 +164,15 @@ public final class CounterComparison implements AutoCloseable {
      *
      * @param exists false if the sequence has yet to be created
      */
-    static CounterComparison withHistory(Counters counters, boolean exists, List<Subject> subjects)
+    static CounterComparison withHistory(Counters counters, boolean exists, List<TargetTable> targets)
             throws SQLException {
         CounterComparison comparison = new CounterComparison(counters, true);
         try {
-            for (Subject subject : subjects) {
-                SqlTable rows = subject.keyedRows();
+            for (TargetTable target : targets) {
+                SqlTable rows = target.keyedRows();
                 comparison.numbers.read(
                         rows,
-                        new RowCounts(subjects.size() == 1 ? "" : " of " + subject.described()));
+                        new RowCounts(targets.size() == 1 ? "" : " of " + target.described()));
                 comparison.numbers.readOutside(rows);
             }
             comparison.compare(List.of(), exists);

@@ -117,7 +117,7 @@ sealed interface Dialect permits PostgresDialect, MySqlDialect, SqliteDialect {
     /** The query for the names in the schema that an index or a trigger cannot have. */
     String takenNames(Relation relation);
 
-    List<Trigger> triggers(Subject subject) throws SQLException;
+    List<Trigger> triggers(TargetTable target) throws SQLException;
 
     /** The guard's triggers, whose names begin with this one. */
     Creation guard(GuardRules rules, String name, String mark) throws SQLException;
@@ -126,7 +126,7 @@ sealed interface Dialect permits PostgresDialect, MySqlDialect, SqliteDialect {
     Creation strictGuard(GuardRules rules, String name, String mark);
 
     /** A trigger that only has a mark. */
-    Creation marker(Subject subject, String name, String mark);
+    Creation marker(TargetTable target, String name, String mark);
 
     /**
      * Returns the period of a date.
@@ -146,9 +146,9 @@ sealed interface Dialect permits PostgresDialect, MySqlDialect, SqliteDialect {
 
     /** Builds an index of one relation without blocking writes, as far as the database can. */
     List<String> createIndex(
-            Subject subject, Relation relation, String name, IndexDefinition index);
+            TargetTable target, Relation relation, String name, IndexDefinition index);
 
-    List<String> dropIndex(Subject subject, Relation relation, String name, boolean hasColumn);
+    List<String> dropIndex(TargetTable target, Relation relation, String name, boolean hasColumn);
 
     /** Ends a statement of a script for the database's own client. */
     default String terminated(String statement) {

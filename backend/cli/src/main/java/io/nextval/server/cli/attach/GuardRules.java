@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
  *
  * @param fillsKeys whether a row without a key gets one when it enters {@code where}
  */
-record GuardRules(Subject subject, boolean fillsKeys) {
+record GuardRules(TargetTable target, boolean fillsKeys) {
     static final String FOREIGN_NUMBER = "only the numbering gives numbers";
 
     private static final int LINE_CHARS = 72;
@@ -41,8 +41,8 @@ record GuardRules(Subject subject, boolean fillsKeys) {
     /** The conditions that the rules share, by their names. None is ever NULL. */
     private Map<String, String> conditions() {
         Map<String, String> all = new LinkedHashMap<>();
-        all.put(OLD_HAS_KEY, subject.dialect().hasKey(subject.key(), "OLD." + subject.keySql()));
-        all.put(NEW_HAS_KEY, subject.dialect().hasKey(subject.key(), "NEW." + subject.keySql()));
+        all.put(OLD_HAS_KEY, target.dialect().hasKey(target.key(), "OLD." + target.keySql()));
+        all.put(NEW_HAS_KEY, target.dialect().hasKey(target.key(), "NEW." + target.keySql()));
         all.put(OLD_IS_NUMBERED, isNumbered("OLD"));
         all.put(NEW_HAS_NUMBER, hasNumber("NEW"));
         return all;
@@ -52,7 +52,7 @@ record GuardRules(Subject subject, boolean fillsKeys) {
      * SQLite's triggers have no variables, so there a condition stands in the place of its name.
      */
     private String is(String name) {
-        return subject.dialect() instanceof SqliteDialect
+        return target.dialect() instanceof SqliteDialect
                 ? '(' + conditions().get(name) + ')'
                 : name;
     }
@@ -64,11 +64,11 @@ record GuardRules(Subject subject, boolean fillsKeys) {
     }
 
     List<Refusal> refusals() {
-        Dialect dialect = subject.dialect();
-        JdbcColumns columns = subject.columns();
-        String key = subject.keySql();
+        Dialect dialect = target.dialect();
+        JdbcColumns columns = target.columns();
+        String key = target.keySql();
         List<Refusal> all = new ArrayList<>();
-        String isOther = dialect.keysDiffer(subject.key(), "NEW." + key, "OLD." + key);
+        String isOther = dialect.keysDiffer(target.key(), "NEW." + key, "OLD." + key);
         all.add(new Refusal(all(is(OLD_HAS_KEY), is(NEW_HAS_KEY), isOther), "a row keeps its key"));
         isOther = dialect.differExactly("NEW." + columns.number(), "OLD." + columns.number());
         all.add(ofNumbered(all(is(NEW_HAS_NUMBER), isOther), "number"));
@@ -84,7 +84,7 @@ record GuardRules(Subject subject, boolean fillsKeys) {
                             : dialect.differInTime(date, "NEW." + sql, "OLD." + sql);
             all.add(ofNumbered(differs, "date"));
         }
-        if (subject.hasScope()) {
+        if (target.hasScope()) {
             all.add(ofNumbered(fails("NEW", columns.where()), "sequence"));
         }
         return all;
@@ -92,10 +92,10 @@ record GuardRules(Subject subject, boolean fillsKeys) {
 
     /** None of these changes meets a refusal, before or after it is undone. */
     List<Loss> losses() {
-        JdbcColumns columns = subject.columns();
+        JdbcColumns columns = target.columns();
         List<Loss> all = new ArrayList<>();
-        String key = subject.keySql();
-        if (subject.dialect() instanceof SqliteDialect) { // a procedure restores it in any case
+        String key = target.keySql();
+        if (target.dialect() instanceof SqliteDialect) { // a procedure restores it in any case
             String isErased = all("NOT " + is(NEW_HAS_KEY), "OLD." + key + " IS NOT NULL");
             all.add(new Loss(key, all(isErased, changes(key))));
         }
@@ -104,12 +104,12 @@ record GuardRules(Subject subject, boolean fillsKeys) {
         if (columns.date() != null && stored(columns.date()) != null) {
             String isErased = "NEW.%1$s IS NULL AND OLD.%1$s IS NOT NULL".formatted(columns.date());
             boolean isAlwaysFinal =
-                    !subject.hasScope() && columns.when().equals(TableDescription.ALL);
+                    !target.hasScope() && columns.when().equals(TableDescription.ALL);
             String isDue =
                     '('
                             + is(OLD_IS_NUMBERED)
                             + "\n      OR "
-                            + holds("OLD", subject.isFinal())
+                            + holds("OLD", target.isFinal())
                             + ')';
             all.add(new Loss(columns.date(), isAlwaysFinal ? isErased : all(isErased, isDue)));
         }
@@ -117,7 +117,7 @@ record GuardRules(Subject subject, boolean fillsKeys) {
         String series = columns.series();
         if (series != null && stored(series) != null) {
             String isSame = "NEW." + series + " = OLD." + series;
-            String isRespelled = subject.dialect().differExactly("NEW." + series, "OLD." + series);
+            String isRespelled = target.dialect().differExactly("NEW." + series, "OLD." + series);
             all.add(new Loss(series, all(is(OLD_IS_NUMBERED), isSame, isRespelled)));
         }
         return all;
@@ -148,13 +148,13 @@ record GuardRules(Subject subject, boolean fillsKeys) {
             text.append(rule.formatted(refusal.condition, refuse.apply(refusal.rule).indent(2)));
         }
         // What differs by now is a key's spelling, a blank key or a timestamp's precision.
-        String key = subject.keySql();
+        String key = target.keySql();
         restore.accept(OLD_HAS_KEY + " OR NOT " + NEW_HAS_KEY, key);
         if (fillsKeys) {
             String enters = all("NOT " + OLD_HAS_KEY, "NOT " + NEW_HAS_KEY, entersScope());
-            text.append(set.formatted(enters, key, subject.newKey()));
+            text.append(set.formatted(enters, key, target.newKey()));
         }
-        String date = subject.columns().date();
+        String date = target.columns().date();
         Field ofDate = date == null ? null : stored(date);
         if (ofDate != null && ofDate.type().contains("time")) {
             restore.accept(all(OLD_IS_NUMBERED, "NEW.%1$s <> OLD.%1$s".formatted(date)), date);
@@ -169,20 +169,20 @@ record GuardRules(Subject subject, boolean fillsKeys) {
      * @param isGuarded the condition that the INSERT is no correction
      */
     String needsKey(String isGuarded) {
-        String lacksKey = subject.dialect().lacksKey(subject.key(), "NEW." + subject.keySql());
-        return subject.key().isNullable()
+        String lacksKey = target.dialect().lacksKey(target.key(), "NEW." + target.keySql());
+        return target.key().isNullable()
                 ? all(lacksKey, "(%s\n      OR %s)".formatted(lacksNumber("NEW"), isGuarded))
                 : lacksKey;
     }
 
     String entersScope() {
-        String where = subject.columns().where();
+        String where = target.columns().where();
         return all(holds("NEW", where), fails("OLD", where));
     }
 
     /** The message for a broken rule, as a literal. MySQL allows 128 characters. */
     String message(String rule) {
-        Dialect dialect = subject.dialect();
+        Dialect dialect = target.dialect();
         String problem = "Nextval guard: " + rule + ". ";
         String advice = "For a deliberate correction, first run " + dialect.correction();
         return dialect instanceof SqliteDialect
@@ -196,14 +196,14 @@ record GuardRules(Subject subject, boolean fillsKeys) {
 
     /** The condition that a row has a number of the sequence. It is never NULL. */
     String isNumbered(String row) {
-        return subject.hasScope()
-                ? all(hasNumber(row), holds(row, subject.columns().where()))
+        return target.hasScope()
+                ? all(hasNumber(row), holds(row, target.columns().where()))
                 : hasNumber(row);
     }
 
     private String hasNumber(String row) {
-        String number = row + '.' + subject.columns().number();
-        List<String> blanks = subject.blanks();
+        String number = row + '.' + target.columns().number();
+        List<String> blanks = target.blanks();
         return number
                 + " IS NOT NULL"
                 + (blanks.isEmpty()
@@ -213,15 +213,15 @@ record GuardRules(Subject subject, boolean fillsKeys) {
 
     /** An empty text is never a number, whatever the placeholder. */
     String lacksNumber(String row) {
-        String number = row + '.' + subject.columns().number();
-        List<String> blanks = subject.blanks();
+        String number = row + '.' + target.columns().number();
+        List<String> blanks = target.blanks();
         return blanks.isEmpty()
                 ? "(" + number + " IS NULL)"
                 : "(%1$s IS NULL OR %1$s IN (%2$s))".formatted(number, String.join(", ", blanks));
     }
 
     private String changes(String sql) {
-        return subject.dialect().differ(valueOf("NEW", sql), valueOf("OLD", sql));
+        return target.dialect().differ(valueOf("NEW", sql), valueOf("OLD", sql));
     }
 
     /** The condition that a condition of the description is true for a row. It is never NULL. */
@@ -235,26 +235,26 @@ record GuardRules(Subject subject, boolean fillsKeys) {
 
     /** The value of a column or an expression of the description, for the row OLD or NEW. */
     String valueOf(String row, String sql) {
-        Field field = subject.catalog().field(sql);
+        Field field = target.catalog().field(sql);
         if (field != null && field.expression() != null) {
             return valueOf(row, '(' + field.expression() + ')'); // NEW does not have it yet
-        } else if (field != null || sql.equals(subject.keySql())) {
+        } else if (field != null || sql.equals(target.keySql())) {
             return row + '.' + sql;
         }
         String columns =
-                subject.catalog().mentioned(sql).stream()
-                        .map(each -> subject.dialect().quoted(each.name()))
+                target.catalog().mentioned(sql).stream()
+                        .map(each -> target.dialect().quoted(each.name()))
                         .map(name -> valueOf(row, name) + " AS " + name)
                         .collect(Collectors.joining(", "));
         return columns.isEmpty()
                 ? '(' + sql + ')'
                 : "(SELECT %s\n        FROM (SELECT %s) AS %s)"
-                        .formatted(sql, columns, subject.alias());
+                        .formatted(sql, columns, target.alias());
     }
 
     /** Returns null for an expression and for a generated column, which cannot be assigned. */
     private @Nullable Field stored(String sql) {
-        Field field = subject.catalog().field(sql);
+        Field field = target.catalog().field(sql);
         return field == null || field.expression() != null ? null : field;
     }
 }

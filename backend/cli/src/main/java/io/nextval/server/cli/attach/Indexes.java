@@ -21,11 +21,11 @@ final class Indexes {
     private static final String TOO_STRICT =
             "the unique index %s would refuse a number that another series or period also has. Drop it or its constraint, or give the sequence a FORMAT that shows both";
 
-    private final Subject subject;
+    private final TargetTable target;
     private final TableCatalog catalog;
     private final Dialect dialect;
     private final IndexRules rules;
-    private final Names names;
+    private final NameAllocator names;
     private final Findings findings;
     private final List<Step> steps = new ArrayList<>();
     private final List<String> wayBack = new ArrayList<>();
@@ -45,11 +45,11 @@ final class Indexes {
     private record Wanted(
             String purpose, String role, String version, Predicate<Index> serves, Source source) {}
 
-    Indexes(Subject subject, Names names, Findings findings) {
-        this.subject = subject;
-        this.catalog = subject.catalog();
-        this.dialect = subject.dialect();
-        this.rules = new IndexRules(catalog, subject.description());
+    Indexes(TargetTable target, NameAllocator names, Findings findings) {
+        this.target = target;
+        this.catalog = target.catalog();
+        this.dialect = target.dialect();
+        this.rules = new IndexRules(catalog, target.description());
         this.names = names;
         this.findings = findings;
     }
@@ -73,12 +73,12 @@ final class Indexes {
 
     /** Plans the index of the key, which the way back keeps if another guard uses the column. */
     void ofKey(boolean isShared) throws SQLException {
-        String key = subject.keySql();
+        String key = target.keySql();
         int kept = wayBack.size();
         plan(
                 new Wanted(
                         "Two rows cannot have the same key.",
-                        "_key_" + Names.digest(subject.key().name()),
+                        "_key_" + NameAllocator.digest(target.key().name()),
                         "",
                         index -> rules.isOnKey(index, key),
                         () -> new IndexDefinition(true, List.of(key), key + " IS NOT NULL", true)));
@@ -109,7 +109,7 @@ final class Indexes {
                 new Wanted(
                         "Two documents cannot have the same number.",
                         role("number"),
-                        Names.digest(plain.create("", "")),
+                        NameAllocator.digest(plain.create("", "")),
                         index ->
                                 rules.isOnNumber(index)
                                         && rules.weakness(index) == null
@@ -161,8 +161,8 @@ final class Indexes {
 
     /** The index has the condition and the order of the numbering's search. */
     void ofDueRows() throws SQLException {
-        TableDescription table = subject.description();
-        String date = subject.columns().date();
+        TableDescription table = target.description();
+        String date = target.columns().date();
         List<String> order = new ArrayList<>();
         if (date != null) {
             order.add(date);
@@ -179,8 +179,8 @@ final class Indexes {
             parts.add(table.number().sql());
         }
         StringBuilder predicate = new StringBuilder(table.lacksNumber());
-        for (String condition : List.of(subject.columns().where(), subject.columns().when())) {
-            if (!condition.equals(TableDescription.ALL) && Subject.isPlain(condition)) {
+        for (String condition : List.of(target.columns().where(), target.columns().when())) {
+            if (!condition.equals(TableDescription.ALL) && TargetTable.isPlain(condition)) {
                 predicate.append(" AND (").append(condition).append(')');
             }
         }
@@ -190,7 +190,7 @@ final class Indexes {
                 new Wanted(
                         "The search finds the due rows without reading the others.",
                         role("due"),
-                        Names.digest(due.create("", "")),
+                        NameAllocator.digest(due.create("", "")),
                         index -> rules.servesSearch(index) && matches(index, due),
                         () -> due));
     }
@@ -210,7 +210,7 @@ final class Indexes {
     }
 
     private String role(String name) {
-        return '_' + name + '_' + Names.digest(subject.described().sequenceName().readable());
+        return '_' + name + '_' + NameAllocator.digest(target.described().sequenceName().readable());
     }
 
     private void plan(Wanted wanted) throws SQLException {
@@ -232,8 +232,8 @@ final class Indexes {
                     return;
                 }
                 String name = names.free(leaf, wanted.role + wanted.version);
-                List<String> drop = dialect.dropIndex(subject, leaf, name, !definition.isPlain());
-                create.addAll(dialect.createIndex(subject, leaf, name, definition));
+                List<String> drop = dialect.dropIndex(target, leaf, name, !definition.isPlain());
+                create.addAll(dialect.createIndex(target, leaf, name, definition));
                 cleanup = drop;
                 wayBack.addAll(drop);
             }
@@ -265,6 +265,6 @@ final class Indexes {
     }
 
     private List<String> drop(Relation leaf, String name) {
-        return dialect.dropIndex(subject, leaf, name, catalog.field(dialect.quoted(name)) != null);
+        return dialect.dropIndex(target, leaf, name, catalog.field(dialect.quoted(name)) != null);
     }
 }

@@ -17,9 +17,9 @@ final class KeySwitch {
     private KeySwitch() {}
 
     /** Finds a table whose only numbers were drawn, but have not been stored yet. */
-    static boolean hasOpenNumber(Subject subject, Counters counters) throws SQLException {
-        String name = subject.catalog().relation().name().toLowerCase(Locale.ROOT);
-        SqlTable rows = subject.rows();
+    static boolean hasOpenNumber(TargetTable target, Counters counters) throws SQLException {
+        String name = target.catalog().relation().name().toLowerCase(Locale.ROOT);
+        SqlTable rows = target.rows();
         for (RowKey key : counters.openInferredKeys()) {
             boolean mayBeOwn = key.name().toLowerCase(Locale.ROOT).contains(name);
             Object id = mayBeOwn ? rows.id(key.id()) : null;
@@ -35,39 +35,39 @@ final class KeySwitch {
     /**
      * An instance without the key column must find every row as it was, so only a column is added.
      */
-    static Migration firstStep(Subject subject) throws SQLException {
-        String key = subject.keySql();
-        if (subject.hasKeyColumn()
-                && (subject.key().hasDefault()
-                        || !subject.key().isNullable()
-                        || subject.hasRow(key + " IS NOT NULL"))) {
-            throw Subject.refusal(
-                    subject.described(),
+    static Migration firstStep(TargetTable target) throws SQLException {
+        String key = target.keySql();
+        if (target.hasKeyColumn()
+                && (target.key().hasDefault()
+                        || !target.key().isNullable()
+                        || target.hasRow(key + " IS NOT NULL"))) {
+            throw TargetTable.refusal(
+                    target.described(),
                     "it is being numbered without a key column, and can switch only to a new one, but %1$s is in use. Name a key-column that does not exist yet. If every instance already has key-column = %1$s, add --switch"
                             .formatted(key));
         }
-        return Migration.ofColumn(subject);
+        return Migration.ofColumn(target);
     }
 
-    static List<String> steps(Subject subject, boolean hasColumn) {
+    static List<String> steps(TargetTable target, boolean hasColumn) {
         return List.of(
                 "1. Add the column %s, without a default.%s"
-                        .formatted(subject.keySql(), hasColumn ? " This is done." : ""),
+                        .formatted(target.keySql(), hasColumn ? " This is done." : ""),
                 "2. Give every instance that numbers this table release 0.6.0 or later, and key-column = %s."
-                        .formatted(subject.keySql()),
+                        .formatted(target.keySql()),
                 "3. When no other instance runs any more, run this command again with --apply --switch.");
     }
 
     /** Returns how many due rows still lack a key when the patience ends. */
-    static String awaitRowsWithoutKey(Subject subject, Duration patience)
+    static String awaitRowsWithoutKey(TargetTable target, Duration patience)
             throws SQLException, InterruptedException {
-        String rows = subject.description().lacksNumber() + " AND " + subject.isFinal();
-        rows += " AND " + subject.dialect().lacksKey(subject.key(), subject.keySql());
+        String rows = target.description().lacksNumber() + " AND " + target.isFinal();
+        rows += " AND " + target.dialect().lacksKey(target.key(), target.keySql());
         long begin = System.nanoTime();
-        String left = subject.count(rows);
+        String left = target.count(rows);
         while (!left.equals("0") && System.nanoTime() - begin < patience.toNanos()) {
             Thread.sleep(POLL_MILLIS);
-            left = subject.count(rows);
+            left = target.count(rows);
         }
         return left;
     }

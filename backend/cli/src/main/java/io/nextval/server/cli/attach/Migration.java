@@ -17,7 +17,7 @@ final class Migration {
     static final String HEADER =
             "-- Written by nextval attach. Run these statements outside a transaction.\n";
 
-    private final Subject subject;
+    private final TargetTable target;
     private final Dialect dialect;
     private final List<Step> steps = new ArrayList<>();
     private final List<Step> strictGuard = new ArrayList<>();
@@ -42,42 +42,42 @@ final class Migration {
             boolean isStrict,
             @Nullable TakeoverRecord takeover) {}
 
-    private Migration(Subject subject) {
-        this.subject = subject;
-        this.dialect = subject.dialect();
+    private Migration(TargetTable target) {
+        this.target = target;
+        this.dialect = target.dialect();
     }
 
     /** The first step of a running table's switch: a column that nothing fills yet. */
-    static Migration ofColumn(Subject subject) {
-        Migration migration = new Migration(subject);
+    static Migration ofColumn(TargetTable target) {
+        Migration migration = new Migration(target);
         migration.addColumn();
         return migration;
     }
 
     /** Plans all steps. The guard comes first, so that every later row has a key, and keeps it. */
-    static Migration of(Subject subject, Aim aim, Request.Accepted accepted, Findings findings)
+    static Migration of(TargetTable target, Aim aim, Request.Accepted accepted, Findings findings)
             throws SQLException {
-        Migration migration = new Migration(subject);
+        Migration migration = new Migration(target);
         migration.plan(aim, accepted, findings);
         return migration;
     }
 
     private void plan(Aim aim, Request.Accepted accepted, Findings findings) throws SQLException {
-        Names names = new Names(subject);
-        OwnTriggers triggers = new OwnTriggers(subject, names, aim.hasInferredKeys);
+        NameAllocator names = new NameAllocator(target);
+        OwnTriggers triggers = new OwnTriggers(target, names, aim.hasInferredKeys);
         List<Guard> others = triggers.others();
-        boolean sharesKey = others.stream().anyMatch(guard -> guard.hasKey(subject.keySql()));
+        boolean sharesKey = others.stream().anyMatch(guard -> guard.hasKey(target.keySql()));
         addColumn();
         changesGuard = steps.addAll(triggers.guard());
         steps.addAll(triggers.notifier(aim.notifies));
         addDefault(sharesKey);
         addKeys(aim.hasInferredKeys);
 
-        Indexes indexes = new Indexes(subject, names, findings);
+        Indexes indexes = new Indexes(target, names, findings);
         indexes.ofKey(sharesKey);
         IndexDefinition checked =
                 indexes.ofNumber(
-                        new UniqueNumbers(subject, aim.numbering, aim.isStrict, findings),
+                        new UniqueNumbers(target, aim.numbering, aim.isStrict, findings),
                         accepted);
         indexes.ofDueRows();
         steps.addAll(indexes.steps());
@@ -89,7 +89,7 @@ final class Migration {
         if (hasUniqueCheck) {
             findings.notes.add(
                     "a trigger keeps the numbers unique, because an index would need a virtual column that harms this table. It cannot see a number that another transaction is writing. See docs/reference/attach.md#the-migration");
-            if (subject.session().holds("@@log_bin AND @@global.binlog_format = 'MIXED'")) {
+            if (target.session().holds("@@log_bin AND @@global.binlog_format = 'MIXED'")) {
                 (triggers.has(Guard.Role.UNIQUE) ? findings.notes : findings.harms)
                         .add(
                                 "with binlog_format = MIXED, the trigger that keeps the numbers unique locks other invoices, and can deadlock with the application. Add --strict-guard, which needs no such trigger, or set binlog_format to ROW");
@@ -98,12 +98,12 @@ final class Migration {
         record.addAll(triggers.takeover(aim.takeover));
         briefWayBack.addAll(0, triggers.wayBack());
         if (others.isEmpty() && dialect instanceof SqliteDialect sqlite) {
-            briefWayBack.addAll(sqlite.dropCorrections(subject));
+            briefWayBack.addAll(sqlite.dropCorrections(target));
         }
         (dialect instanceof PostgresDialect ? onlineWayBack : briefWayBack)
                 .addAll(
                         dialect instanceof MySqlDialect mySql
-                                ? mySql.repeatable(subject, indexes.wayBack())
+                                ? mySql.repeatable(target, indexes.wayBack())
                                 : indexes.wayBack());
     }
 
@@ -132,48 +132,48 @@ final class Migration {
     }
 
     private void addColumn() {
-        if (!subject.hasKeyColumn()) {
+        if (!target.hasKeyColumn()) {
             String purpose =
                     "The key says which document a row is. Without a default, adding it rewrites no row.";
             steps.add(
                     dialect.addColumn(
-                            purpose, subject.table(), subject.keySql() + ' ' + dialect.keyType()));
+                            purpose, target.table(), target.keySql() + ' ' + dialect.keyType()));
         }
     }
 
     /** A column with another name may be the application's, and so may its default. */
     private void addDefault(boolean sharesKey) {
-        List<String> set = dialect.setDefault(subject.table(), subject.keySql(), subject.newKey());
-        boolean adds = !subject.key().hasDefault() && !set.isEmpty();
+        List<String> set = dialect.setDefault(target.table(), target.keySql(), target.newKey());
+        boolean adds = !target.key().hasDefault() && !set.isEmpty();
         if (adds) {
             steps.add(new Step.Brief("Every new row gets a key.", set));
         }
-        if ((adds || subject.key().name().equals(Subject.DEFAULT_KEY))
+        if ((adds || target.key().name().equals(TargetTable.DEFAULT_KEY))
                 && !sharesKey
-                && subject.key().isNullable()) {
-            briefWayBack.addAll(dialect.setDefault(subject.table(), subject.keySql(), null));
+                && target.key().isNullable()) {
+            briefWayBack.addAll(dialect.setDefault(target.table(), target.keySql(), null));
         }
     }
 
     private void addKeys(boolean hasInferredKeys) throws SQLException {
-        String condition = subject.description().lacksNumber();
-        if (subject.hasScope()) {
-            condition += " AND (" + subject.columns().where() + ")";
+        String condition = target.description().lacksNumber();
+        if (target.hasScope()) {
+            condition += " AND (" + target.columns().where() + ")";
         }
         if (hasInferredKeys) {
-            condition += " AND CASE WHEN " + subject.columns().when() + " THEN 1 ELSE 0 END = 0";
+            condition += " AND CASE WHEN " + target.columns().when() + " THEN 1 ELSE 0 END = 0";
         }
-        String lacksKey = dialect.lacksKey(subject.key(), subject.keySql());
+        String lacksKey = dialect.lacksKey(target.key(), target.keySql());
         // Until the guard exists, the application can add such rows.
-        if (subject.guard() != null
-                && subject.hasKeyColumn()
-                && !subject.hasRow(condition + " AND " + lacksKey)) {
+        if (target.guard() != null
+                && target.hasKeyColumn()
+                && !target.hasRow(condition + " AND " + lacksKey)) {
             return;
         }
-        StringBuilder update = new StringBuilder("UPDATE " + subject.table());
-        update.append(" SET ").append(subject.keySql()).append(" = ").append(subject.newKey());
+        StringBuilder update = new StringBuilder("UPDATE " + target.table());
+        update.append(" SET ").append(target.keySql()).append(" = ").append(target.newKey());
         if (dialect instanceof MySqlDialect mySql) {
-            for (Field kept : mySql.updatedColumns(subject)) {
+            for (Field kept : mySql.updatedColumns(target)) {
                 update.append(", %1$s = %1$s".formatted(dialect.quoted(kept.name())));
             }
         }

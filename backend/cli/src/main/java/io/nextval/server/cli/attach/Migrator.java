@@ -25,7 +25,7 @@ import java.util.List;
  *
  * @param patience how long one step may be blocked
  */
-record Migrator(Subject subject, Duration patience, Findings findings) {
+record Migrator(TargetTable target, Duration patience, Findings findings) {
     private static final int BATCH_ROWS = 500;
     private static final long PAUSE_MILLIS = 1_000;
 
@@ -52,9 +52,9 @@ record Migrator(Subject subject, Duration patience, Findings findings) {
 
     /** Leaves no setting on the connection, which a pooler may give to the application next. */
     void execute(Step step) throws SQLException, InterruptedException {
-        Session session = subject.session();
+        Session session = target.session();
         String reset = null;
-        if (subject.dialect() instanceof MySqlDialect) {
+        if (target.dialect() instanceof MySqlDialect) {
             session.execute(MySqlDialect.BRIEF_WAITS);
             reset = MySqlDialect.DEFAULT_WAITS;
         } else if (step instanceof Step.Online && hasOwnPostgresSession()) {
@@ -76,28 +76,28 @@ record Migrator(Subject subject, Duration patience, Findings findings) {
 
     /** At the login, a pooler names a process that it has made up. */
     private boolean hasOwnPostgresSession() throws SQLException {
-        Connection connection = subject.session().connection();
+        Connection connection = target.session().connection();
         return connection.isWrapperFor(PGConnection.class)
-                && subject.session()
+                && target.session()
                         .values("SELECT pg_backend_pid()")
                         .contains(connection.unwrap(PGConnection.class).getBackendPID());
     }
 
     private String failure(Step step, SQLException e) {
-        return subject.dialect().isBusy(e)
+        return target.dialect().isBusy(e)
                 ? "another transaction has blocked %s for %s seconds. Run the command again when it has ended, or raise --timeout"
-                        .formatted(subject.table(), patience.toSeconds())
+                        .formatted(target.table(), patience.toSeconds())
                 : "the step that begins with %s has failed: %s. Remove the cause, and run the command again"
-                        .formatted(step.firstLine(), subject.described().database().words(e));
+                        .formatted(step.firstLine(), target.described().database().words(e));
     }
 
     private void run(Step.Brief step) throws SQLException, InterruptedException {
-        if (!(subject.dialect() instanceof MySqlDialect)) {
+        if (!(target.dialect() instanceof MySqlDialect)) {
             List<String> all = new ArrayList<>(step.statements());
-            if (subject.dialect() instanceof PostgresDialect postgres) {
-                all.addAll(0, postgres.beginRetried(subject.table()));
+            if (target.dialect() instanceof PostgresDialect postgres) {
+                all.addAll(0, postgres.beginRetried(target.table()));
             }
-            retry(() -> inTransaction(() -> subject.session().execute(all)));
+            retry(() -> inTransaction(() -> target.session().execute(all)));
             return;
         }
         try {
@@ -116,18 +116,18 @@ record Migrator(Subject subject, Duration patience, Findings findings) {
                     work.run();
                     return true;
                 };
-        boolean unused = subject.rows().database().transaction(true, all);
+        boolean unused = target.rows().database().transaction(true, all);
     }
 
     private void run(Step.Online step) throws SQLException, InterruptedException {
         boolean isBuilt = false;
         try {
             for (String statement : step.statements()) {
-                retry(() -> subject.session().execute(statement));
+                retry(() -> target.session().execute(statement));
                 isBuilt |= statement.matches("(?s).*(CREATE|ADD) (UNIQUE )?INDEX .*");
             }
         } catch (SQLException e) {
-            if (!isBuilt && !subject.dialect().isBusy(e)) {
+            if (!isBuilt && !target.dialect().isBusy(e)) {
                 cleanUp(step);
             }
             throw e;
@@ -137,14 +137,14 @@ record Migrator(Subject subject, Duration patience, Findings findings) {
     /** An invalid index still slows the writes, and a unique one may refuse some. */
     private void cleanUp(Step.Online step) {
         for (String statement : step.cleanup()) {
-            boolean unused = subject.session().accepts(statement); // else the next run removes it
+            boolean unused = target.session().accepts(statement); // else the next run removes it
         }
     }
 
     /** The UPDATE repeats the condition, because a draft may have become due since it was read. */
     private void run(Step.Keys step) throws SQLException, InterruptedException {
         String condition =
-                subject.dialect() instanceof PostgresDialect
+                target.dialect() instanceof PostgresDialect
                         ? QuestionMarks.escaped(step.condition())
                         : step.condition();
         for (List<Object> ids = ids(condition, null);
@@ -157,12 +157,12 @@ record Migrator(Subject subject, Duration patience, Findings findings) {
     }
 
     private String having(List<Object> ids) {
-        return subject.columns().id() + " IN (?" + ", ?".repeat(ids.size() - 1) + ')';
+        return target.columns().id() + " IN (?" + ", ?".repeat(ids.size() - 1) + ')';
     }
 
     private void update(String sql, List<Object> ids) throws SQLException {
-        if (subject.dialect() instanceof PostgresDialect) {
-            subject.session().execute(PostgresDialect.BRIEF_WAIT); // it holds its other rows
+        if (target.dialect() instanceof PostgresDialect) {
+            target.session().execute(PostgresDialect.BRIEF_WAIT); // it holds its other rows
         }
         List<List<String>> before = numbersAndCounters(ids);
         try (PreparedStatement update = prepare(sql, ids)) {
@@ -177,18 +177,18 @@ record Migrator(Subject subject, Duration patience, Findings findings) {
 
     /** Locks the rows, so that only a trigger can change them until the transaction ends. */
     private List<List<String>> numbersAndCounters(List<Object> ids) throws SQLException {
-        Dialect dialect = subject.dialect();
-        String sql = "SELECT " + subject.columns().number();
-        for (Field field : subject.counterFields()) {
+        Dialect dialect = target.dialect();
+        String sql = "SELECT " + target.columns().number();
+        for (Field field : target.counterFields()) {
             sql += ", " + dialect.quoted(field.name());
         }
         sql +=
                 " FROM "
-                        + subject.table()
+                        + target.table()
                         + " WHERE "
                         + having(ids)
                         + " ORDER BY "
-                        + subject.columns().id();
+                        + target.columns().id();
         if (!(dialect instanceof SqliteDialect)) {
             sql += dialect instanceof PostgresDialect ? " FOR NO KEY UPDATE" : " FOR UPDATE";
         }
@@ -199,9 +199,9 @@ record Migrator(Subject subject, Duration patience, Findings findings) {
     }
 
     private List<Object> ids(String condition, @Nullable Object after) throws SQLException {
-        String id = subject.columns().id();
+        String id = target.columns().id();
         String sql =
-                "SELECT " + id + " FROM " + subject.table() + " WHERE " + condition + " AND " + id;
+                "SELECT " + id + " FROM " + target.table() + " WHERE " + condition + " AND " + id;
         sql +=
                 (after == null ? " IS NOT NULL" : " > ?")
                         + " ORDER BY "
@@ -212,7 +212,7 @@ record Migrator(Subject subject, Duration patience, Findings findings) {
         try (PreparedStatement query = prepare(sql, after == null ? List.of() : List.of(after));
                 ResultSet row = query.executeQuery()) {
             while (row.next()) {
-                Object value = subject.description().id().type().read(row, 1);
+                Object value = target.description().id().type().read(row, 1);
                 if (value != null) {
                     ids.add(value);
                 }
@@ -222,8 +222,8 @@ record Migrator(Subject subject, Duration patience, Findings findings) {
     }
 
     private PreparedStatement prepare(String sql, List<Object> ids) throws SQLException {
-        Connection connection = subject.session().connection();
-        ColumnType type = subject.description().id().type();
+        Connection connection = target.session().connection();
+        ColumnType type = target.description().id().type();
         PreparedStatement statement = connection.prepareStatement(sql);
         for (int i = 0; i < ids.size(); i++) {
             type.bind(statement, i + 1, ids.get(i));
@@ -233,7 +233,7 @@ record Migrator(Subject subject, Duration patience, Findings findings) {
 
     private void retryEach(List<String> statements) throws SQLException, InterruptedException {
         for (String statement : statements) {
-            retry(() -> subject.session().execute(statement));
+            retry(() -> target.session().execute(statement));
         }
     }
 
@@ -245,7 +245,7 @@ record Migrator(Subject subject, Duration patience, Findings findings) {
                 attempt.run();
                 return;
             } catch (SQLException e) {
-                if (!subject.dialect().isBusy(e)
+                if (!target.dialect().isBusy(e)
                         || System.nanoTime() - begin >= patience.toNanos()) {
                     throw e;
                 }

@@ -71,7 +71,7 @@ record MySqlDialect(boolean isMariaDb) implements Dialect {
 
     @Override
     public @Nullable String newKey(Field key) {
-        int length = Subject.length(key);
+        int length = TargetTable.length(key);
         if (key.type().contains("binary")) {
             return length < 16 ? null : "UNHEX(REPLACE(UUID(), '-', ''))";
         }
@@ -163,13 +163,13 @@ record MySqlDialect(boolean isMariaDb) implements Dialect {
     }
 
     @Override
-    public List<Trigger> triggers(Subject subject) throws SQLException {
-        Relation relation = subject.catalog().relation();
+    public List<Trigger> triggers(TargetTable target) throws SQLException {
+        Relation relation = target.catalog().relation();
         String sql =
                 "SELECT CONCAT_WS(' ', action_timing, event_manipulation, ';', action_statement), trigger_name FROM information_schema.triggers WHERE event_object_schema = %s AND event_object_table = %s ORDER BY trigger_name"
                         .formatted(schema(relation), literal(relation.name()));
         List<Trigger> all = new ArrayList<>();
-        for (List<String> row : subject.session().rows(sql)) {
+        for (List<String> row : target.session().rows(sql)) {
             String drop = DROP + qualified(relation, row.get(1));
             all.add(new Trigger(row.get(1), row.get(0), true, List.of(drop)));
         }
@@ -179,17 +179,17 @@ record MySqlDialect(boolean isMariaDb) implements Dialect {
     /** Either trigger counts as the guard, so the one that protects the number comes first. */
     @Override
     public Creation guard(GuardRules rules, String name, String mark) {
-        Subject subject = rules.subject();
-        String key = subject.keySql();
+        TargetTable target = rules.target();
+        String key = target.keySql();
         String update =
                 rules.procedure(
                         "BEGIN\n%s%sEND;",
                         "DECLARE %s BOOLEAN DEFAULT%s;\n",
                         "SET NEW.%s = %s;",
                         rule -> signal(rules, rule));
-        String fill = "SET NEW." + key + " = " + subject.newKey() + ';';
+        String fill = "SET NEW." + key + " = " + target.newKey() + ';';
         Rule insert = new Rule(rules.needsKey(IS_GUARDED), fill);
-        return pair(subject, name, mark, "BEFORE", new Rule(IS_GUARDED, update), insert);
+        return pair(target, name, mark, "BEFORE", new Rule(IS_GUARDED, update), insert);
     }
 
     /** Unlike a BEFORE trigger, it lets INSERT ... ON DUPLICATE KEY UPDATE save a numbered row. */
@@ -201,7 +201,7 @@ record MySqlDialect(boolean isMariaDb) implements Dialect {
         String refuse = signal(rules, GuardRules.FOREIGN_NUMBER);
         Rule update =
                 new Rule(foreign + "\n      AND NOT (" + rules.isNumbered("OLD") + ')', refuse);
-        return pair(rules.subject(), name, mark, "AFTER", update, new Rule(foreign, refuse));
+        return pair(rules.target(), name, mark, "AFTER", update, new Rule(foreign, refuse));
     }
 
     /**
@@ -209,28 +209,28 @@ record MySqlDialect(boolean isMariaDb) implements Dialect {
      * would make writers deadlock, and so they miss a row that another transaction is writing.
      */
     Creation uniqueCheck(GuardRules rules, IndexDefinition index, String name, String mark) {
-        Subject subject = rules.subject();
-        String number = subject.columns().number();
+        TargetTable target = rules.target();
+        String number = target.columns().number();
         String compared =
                 "CASE WHEN %s THEN %s END"
                         .formatted(index.predicate(), compared(index.parts()).get(0));
         String ofNew = rules.valueOf("NEW", compared);
         String check =
-                UNIQUE_CHECK.formatted(subject.table(), subject.alias(), number, compared, ofNew);
+                UNIQUE_CHECK.formatted(target.table(), target.alias(), number, compared, ofNew);
         String hasNumber = ofNew + " IS NOT NULL";
         Rule update =
                 new Rule(
                         hasNumber + " AND " + differ(ofNew, rules.valueOf("OLD", compared)), check);
-        return pair(subject, name, mark, "AFTER", update, new Rule(hasNumber, check));
+        return pair(target, name, mark, "AFTER", update, new Rule(hasNumber, check));
     }
 
     @Override
-    public Creation marker(Subject subject, String name, String mark) {
-        String trigger = qualified(subject.catalog().relation(), name);
+    public Creation marker(TargetTable target, String name, String mark) {
+        String trigger = qualified(target.catalog().relation(), name);
         return new Creation(
                 List.of(
                         "CREATE TRIGGER %s AFTER DELETE ON %s FOR EACH ROW DO '%s'"
-                                .formatted(trigger, subject.table(), mark)),
+                                .formatted(trigger, target.table(), mark)),
                 List.of(DROP + trigger));
     }
 
@@ -239,22 +239,22 @@ record MySqlDialect(boolean isMariaDb) implements Dialect {
     }
 
     private Creation pair(
-            Subject subject, String name, String mark, String time, Rule update, Rule insert) {
-        String onUpdate = qualified(subject.catalog().relation(), name);
-        String onInsert = qualified(subject.catalog().relation(), name + "_insert");
-        String first = update.create(onUpdate, time + " UPDATE", subject.table(), mark);
-        String second = insert.create(onInsert, time + " INSERT", subject.table(), mark);
+            TargetTable target, String name, String mark, String time, Rule update, Rule insert) {
+        String onUpdate = qualified(target.catalog().relation(), name);
+        String onInsert = qualified(target.catalog().relation(), name + "_insert");
+        String first = update.create(onUpdate, time + " UPDATE", target.table(), mark);
+        String second = insert.create(onInsert, time + " INSERT", target.table(), mark);
         return new Creation(List.of(first, second), List.of(DROP + onUpdate, DROP + onInsert));
     }
 
     /** The columns that every UPDATE sets to the current time, unless it assigns them. */
-    List<Field> updatedColumns(Subject subject) throws SQLException {
-        Relation relation = subject.catalog().relation();
+    List<Field> updatedColumns(TargetTable target) throws SQLException {
+        Relation relation = target.catalog().relation();
         String sql =
                 "SELECT column_name FROM information_schema.columns WHERE table_schema = %s AND table_name = %s AND LOWER(extra) LIKE '%%on update%%' ORDER BY ordinal_position"
                         .formatted(schema(relation), literal(relation.name()));
-        return subject.session().rows(sql).stream()
-                .map(row -> subject.catalog().field(quoted(row.get(0))))
+        return target.session().rows(sql).stream()
+                .map(row -> target.catalog().field(quoted(row.get(0))))
                 .filter(Objects::nonNull)
                 .toList();
     }
@@ -262,7 +262,7 @@ record MySqlDialect(boolean isMariaDb) implements Dialect {
     @Override
     public Period period(String date, String type, Numbering numbering, ZoneId stored) {
         if (type.equals("date")
-                || (type.startsWith("datetime") && Subject.isInZone(numbering, stored))) {
+                || (type.startsWith("datetime") && TargetTable.isInZone(numbering, stored))) {
             return new Period(period(date, numbering), true);
         }
         String before = period(date + " - INTERVAL 1 DAY", numbering);
@@ -304,13 +304,13 @@ record MySqlDialect(boolean isMariaDb) implements Dialect {
      */
     @Override
     public List<String> createIndex(
-            Subject subject, Relation relation, String name, IndexDefinition index) {
-        String alter = "ALTER TABLE " + subject.table();
+            TargetTable target, Relation relation, String name, IndexDefinition index) {
+        String alter = "ALTER TABLE " + target.table();
         List<String> statements = new ArrayList<>();
-        List<String> parts = index.parts().stream().map(part -> withPrefix(subject, part)).toList();
+        List<String> parts = index.parts().stream().map(part -> withPrefix(target, part)).toList();
         if (!index.isPlain()) {
             parts = List.of(quoted(name));
-            if (subject.catalog().field(quoted(name)) != null) {
+            if (target.catalog().field(quoted(name)) != null) {
                 statements.add(alter + " DROP COLUMN " + quoted(name) + ONLINE);
             }
             String value =
@@ -324,17 +324,17 @@ record MySqlDialect(boolean isMariaDb) implements Dialect {
     }
 
     /** An index holds only the start of a long text. */
-    private static String withPrefix(Subject subject, String part) {
-        Field field = subject.catalog().field(part);
-        return field != null && field.isText() && Subject.length(field) > 191
+    private static String withPrefix(TargetTable target, String part) {
+        Field field = target.catalog().field(part);
+        return field != null && field.isText() && TargetTable.length(field) > 191
                 ? part + "(191)"
                 : part;
     }
 
     @Override
     public List<String> dropIndex(
-            Subject subject, Relation relation, String name, boolean hasColumn) {
-        String drop = "ALTER TABLE " + subject.table() + " DROP ";
+            TargetTable target, Relation relation, String name, boolean hasColumn) {
+        String drop = "ALTER TABLE " + target.table() + " DROP ";
         String index = drop + "INDEX " + quoted(name) + ONLINE;
         return hasColumn
                 ? List.of(index, drop + "COLUMN " + quoted(name) + ONLINE)
@@ -342,8 +342,8 @@ record MySqlDialect(boolean isMariaDb) implements Dialect {
     }
 
     /** Lets the statements of {@link #dropIndex} run twice. MySQL has no IF EXISTS for them. */
-    List<String> repeatable(Subject subject, List<String> drops) {
-        Relation relation = subject.catalog().relation();
+    List<String> repeatable(TargetTable target, List<String> drops) {
+        Relation relation = target.catalog().relation();
         List<String> all = new ArrayList<>();
         for (String drop : drops) {
             Matcher what = DROPPED.matcher(drop);

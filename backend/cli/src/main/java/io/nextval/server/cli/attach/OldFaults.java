@@ -24,14 +24,14 @@ record OldFaults(Request request, CounterComparison comparison, Findings finding
             faults.addAll(comparison.firstGaps());
         }
         for (TablePlan table : tables) {
-            refuseWrongDescription(table.subject(), table.counts());
+            refuseWrongDescription(table.target(), table.counts());
             RowCounts counts = table.counts();
             if (counts.misdated > 0) {
                 String note =
                         "old numbers of another period than their rows' dates: %d of %d. Check date-column, because it decides the period of each new number";
                 table.findings().notes.add(note.formatted(counts.misdated, counts.fitting));
             }
-            States.leftOut(table.subject()).forEach(fault -> acceptable(table.findings(), fault));
+            StateReport.leftOut(table.target()).forEach(fault -> acceptable(table.findings(), fault));
             if (!request.accepted().oldNumbers() || !request.applies()) {
                 table.reportIssuedElsewhere(table.counts());
             }
@@ -67,22 +67,22 @@ record OldFaults(Request request, CounterComparison comparison, Findings finding
         to.add(to.doubts, fault, request.accepted().oldNumbers(), "--accept-old-numbers");
     }
 
-    private void refuseWrongDescription(Subject subject, RowCounts counts) {
+    private void refuseWrongDescription(TargetTable target, RowCounts counts) {
         Document blank = counts.blank;
         if (blank != null) {
-            throw Subject.refusal(
-                    subject.described(),
+            throw TargetTable.refusal(
+                    target.described(),
                     "the row with the id %s has '%s' for a number. If that stands for no number, name it with placeholder, or set such rows to NULL"
                             .formatted(blank.id(), Objects.toString(blank.number(), "")));
         } else if (request.accepted().oldNumbers()) {
             return;
         } else if (counts.misdated > counts.fitting / 2) {
-            throw Subject.refusal(
-                    subject.described(),
+            throw TargetTable.refusal(
+                    target.described(),
                     "most old numbers are of another period than their rows' dates, or these cannot be read. Check date-column. If it is right, add --accept-old-numbers");
         } else if (request.applies() && counts.fitting == 0 && counts.unfit > 0) {
-            throw Subject.refusal(
-                    subject.described(),
+            throw TargetTable.refusal(
+                    target.described(),
                     comparison.unfit().get(0)
                             + ". If the new numbers are meant to differ from all old ones, add --accept-old-numbers");
         }
@@ -90,17 +90,17 @@ record OldFaults(Request request, CounterComparison comparison, Findings finding
 
     /** Each spelling has a counter of its own, so one would repeat the numbers of another. */
     private void checkSpellings(TablePlan table) throws SQLException {
-        Subject subject = table.subject();
-        String series = subject.columns().series();
+        TargetTable target = table.target();
+        String series = target.columns().series();
         if (series == null) {
             return;
         }
         String sql =
                 "SELECT min(%1$s), max(%1$s)%2$s GROUP BY %3$s HAVING min(%1$s) <> max(%1$s) LIMIT "
                         .formatted(
-                                subject.dialect().spelling(series), subject.numberedRows(), series);
+                                target.dialect().spelling(series), target.numberedRows(), series);
         String pairs =
-                subject.session().rows(sql + SPELLINGS_MAX).stream()
+                target.session().rows(sql + SPELLINGS_MAX).stream()
                         .map(row -> row.get(0) + " and " + row.get(1))
                         .collect(Collectors.joining("; "));
         if (!pairs.isEmpty()) {

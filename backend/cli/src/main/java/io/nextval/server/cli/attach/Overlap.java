@@ -32,26 +32,26 @@ enum Overlap {
                             .formatted(LITERAL));
 
     /** Judges two conditions, each in parentheses, that are joined by AND. */
-    static Overlap of(Subject subject, String both) throws SQLException {
-        if (!subject.isValid(both)) {
+    static Overlap of(TargetTable target, String both) throws SQLException {
+        if (!target.isValid(both)) {
             return POSSIBLE;
-        } else if (subject.hasRow(both)) {
+        } else if (target.hasRow(both)) {
             return CERTAIN;
-        } else if (!Subject.isPlain(both)
+        } else if (!TargetTable.isPlain(both)
                 || Constraints.HIDES_NULL.matcher(LITERALS.matcher(both).replaceAll("0")).find()
                 || NULL_TEST.matcher(TERM.matcher(both).replaceAll("")).find()) {
             return POSSIBLE;
         }
-        for (Field column : subject.catalog().mentioned(both)) {
+        for (Field column : target.catalog().mentioned(both)) {
             List<String> results = new ArrayList<>();
-            for (String literal : literals(subject, both, column)) {
-                results.add(evaluate(subject, both, column, literal));
+            for (String literal : literals(target, both, column)) {
+                results.add(evaluate(target, both, column, literal));
             }
             if (results.contains("1")) {
                 return CERTAIN;
             }
-            results.add(evaluate(subject, both, column, ""));
-            results.add(evaluate(subject, both, column, "NULL"));
+            results.add(evaluate(target, both, column, ""));
+            results.add(evaluate(target, both, column, "NULL"));
             if (results.stream().allMatch("0"::equals)) {
                 return NONE;
             }
@@ -59,10 +59,10 @@ enum Overlap {
         return POSSIBLE;
     }
 
-    private static List<String> literals(Subject subject, String both, Field column) {
+    private static List<String> literals(TargetTable target, String both, Field column) {
         return TERM.matcher(both)
                 .results()
-                .filter(term -> isOf(subject, term, column))
+                .filter(term -> isOf(target, term, column))
                 .flatMap(
                         term ->
                                 LITERALS.matcher(
@@ -76,9 +76,9 @@ enum Overlap {
     }
 
     /** A column by itself is a term only if it can be a flag. */
-    private static boolean isOf(Subject subject, MatchResult term, Field column) {
+    private static boolean isOf(TargetTable target, MatchResult term, Field column) {
         return term.group(1) != null
-                && column.equals(subject.catalog().field(term.group(1)))
+                && column.equals(target.catalog().field(term.group(1)))
                 && (term.group(2) != null || column.type().matches("(?i)bool.*|tinyint.*"));
     }
 
@@ -87,16 +87,16 @@ enum Overlap {
      *
      * @param value a literal, NULL, or empty for a value that the conditions do not name
      */
-    private static String evaluate(Subject subject, String both, Field column, String value)
+    private static String evaluate(TargetTable target, String both, Field column, String value)
             throws SQLException {
         String sql =
                 TERM.matcher(both)
                         .replaceAll(
                                 term ->
                                         Matcher.quoteReplacement(
-                                                with(term, isOf(subject, term, column), value)));
+                                                with(term, isOf(target, term, column), value)));
         String query = "SELECT CASE WHEN %1$s THEN 1 WHEN NOT (%1$s) THEN 0 ELSE 2 END FROM %2$s";
-        return subject.session().rows(query.formatted(sql, subject.unknownRow())).get(0).get(0);
+        return target.session().rows(query.formatted(sql, target.unknownRow())).get(0).get(0);
     }
 
     /** NULL is compared like an unnamed value, because an unknown term makes no condition true. */

@@ -24,9 +24,9 @@ final class OwnTriggers {
     /** Follows the mark of a guard with {@link GuardRules#fillsKeys}. */
     private static final String FILLS_KEYS = ", fills keys";
 
-    private final Subject subject;
+    private final TargetTable target;
     private final Dialect dialect;
-    private final Names names;
+    private final NameAllocator names;
     private final List<Trigger> all;
     private final GuardRules rules;
     private final List<String> wayBack = new ArrayList<>();
@@ -40,17 +40,17 @@ final class OwnTriggers {
      *
      * @param hasInferredKeys whether a row without a key may have drawn its number already
      */
-    OwnTriggers(Subject subject, Names names, boolean hasInferredKeys) throws SQLException {
-        this.subject = subject;
-        this.dialect = subject.dialect();
+    OwnTriggers(TargetTable target, NameAllocator names, boolean hasInferredKeys) throws SQLException {
+        this.target = target;
+        this.dialect = target.dialect();
         this.names = names;
-        this.all = dialect.triggers(subject);
+        this.all = dialect.triggers(target);
         // A guard for a condition keeps its rules. Release 0.6.0 gave keys to all rows instead.
         List<Trigger> guards = own(Role.GUARD);
         boolean isKept =
                 guards.stream().anyMatch(each -> each.source().contains("keeps its sequence"))
                         && guards.stream().noneMatch(each -> each.source().contains(FILLS_KEYS));
-        this.rules = new GuardRules(subject, subject.hasScope() && !hasInferredKeys && !isKept);
+        this.rules = new GuardRules(target, target.hasScope() && !hasInferredKeys && !isKept);
     }
 
     /** Drops the triggers that the table has, and those that it will have after the steps. */
@@ -138,13 +138,13 @@ final class OwnTriggers {
             return List.of();
         }
         own.forEach(each -> names.release(each.name()));
-        Guard guard = subject.newGuard();
+        Guard guard = target.newGuard();
         Creation creation =
                 dialect.marker(
-                        subject,
+                        target,
                         names.free(
-                                subject.catalog().relation(),
-                                "_takeover_" + Names.digest(guard.sequence())),
+                                target.catalog().relation(),
+                                "_takeover_" + NameAllocator.digest(guard.sequence())),
                         record.mark(guard));
         wayBack.addAll(creation.drop());
         List<String> statements = new ArrayList<>(drops(own));
@@ -155,7 +155,7 @@ final class OwnTriggers {
 
     private boolean isRecordOf(TakeoverRecord record, Trigger trigger) {
         return trigger.isEnabled()
-                && trigger.source().contains(record.mark(subject.newGuard()) + '\'');
+                && trigger.source().contains(record.mark(target.newGuard()) + '\'');
     }
 
     private List<Trigger> own(Role role) {
@@ -165,24 +165,24 @@ final class OwnTriggers {
     /** A description without {@code where} claims all rows, even from another sequence's guard. */
     private boolean isOwn(Trigger trigger) {
         Guard found = Guard.in(trigger.source());
-        Guard wanted = subject.newGuard();
+        Guard wanted = target.newGuard();
         return found != null
                 && (found.sequence().equals(wanted.sequence())
-                        || (!subject.hasScope() && found.protects(wanted.number())));
+                        || (!target.hasScope() && found.protects(wanted.number())));
     }
 
     /** New triggers are created before the old ones are dropped, so the table is never without. */
     private List<Step> plan(Role role, String purpose, Source source) throws SQLException {
         String mark =
-                subject.newGuard().mark(role)
+                target.newGuard().mark(role)
                         + (role == Role.GUARD && rules.fillsKeys() ? FILLS_KEYS : "")
-                        + (role == Role.GUARD ? Guard.scopeMark(subject.columns().where()) : "");
+                        + (role == Role.GUARD ? Guard.scopeMark(target.columns().where()) : "");
         Creation unnamed = source.create("", mark);
         // A trigger stays current when its table is renamed, unless it reads that table.
         String text = String.join("\n", unnamed.create());
         String version =
-                Names.digest(
-                        text.replace(subject.alias(), "").replaceAll(" ON .* FOR EACH ROW", ""));
+                NameAllocator.digest(
+                        text.replace(target.alias(), "").replaceAll(" ON .* FOR EACH ROW", ""));
         String versioned = mark + ", version " + version;
         List<Trigger> own = own(role);
         List<Trigger> current =
@@ -201,13 +201,13 @@ final class OwnTriggers {
         String ending = role == Role.NOTIFIER ? "notify" : role.name().toLowerCase(Locale.ROOT);
         Creation creation =
                 source.create(
-                        names.free(subject.catalog().relation(), '_' + ending + '_' + version),
+                        names.free(target.catalog().relation(), '_' + ending + '_' + version),
                         versioned);
         wayBack.addAll(creation.drop());
         List<String> statements = new ArrayList<>(creation.create());
         statements.addAll(drops(own));
         if (role == Role.GUARD && dialect instanceof SqliteDialect sqlite) {
-            statements.addAll(sqlite.runFirst(subject));
+            statements.addAll(sqlite.runFirst(target));
         }
         return List.of(new Step.Brief(purpose, statements));
     }

@@ -100,7 +100,7 @@ final class PostgresDialect implements Dialect {
     @Override
     public @Nullable String newKey(Field key) {
         String digits = "replace(CAST(gen_random_uuid() AS text), '-', '')";
-        int length = Subject.length(key);
+        int length = TargetTable.length(key);
         return key.type().equals("uuid")
                 ? "gen_random_uuid()"
                 : key.type().equals("bytea")
@@ -216,27 +216,27 @@ final class PostgresDialect implements Dialect {
 
     /** A copy of the table may use the same function, which then stays. */
     @Override
-    public List<Trigger> triggers(Subject subject) throws SQLException {
+    public List<Trigger> triggers(TargetTable target) throws SQLException {
         String sql =
                 """
                 SELECT p.prosrc, t.tgenabled, t.tgname, n.nspname, p.proname, \
                 (SELECT count(*) FROM pg_trigger o WHERE o.tgfoid = p.oid AND o.tgparentid = 0) \
                 FROM pg_trigger t JOIN pg_proc p ON p.oid = t.tgfoid JOIN pg_namespace n ON n.oid = p.pronamespace \
                 WHERE t.tgrelid = to_regclass(%s) AND NOT t.tgisinternal ORDER BY t.tgname"""
-                        .formatted(literal(subject.table()));
+                        .formatted(literal(target.table()));
         List<Trigger> all = new ArrayList<>();
-        for (List<String> row : subject.session().rows(sql)) {
+        for (List<String> row : target.session().rows(sql)) {
             List<String> drop =
-                    drop(subject, row.get(2), quoted(row.get(3)) + '.' + quoted(row.get(4)));
+                    drop(target, row.get(2), quoted(row.get(3)) + '.' + quoted(row.get(4)));
             drop = drop.subList(0, row.get(5).equals("1") ? 2 : 1);
             all.add(new Trigger(row.get(2), row.get(0), row.get(1).matches("[OA]"), drop));
         }
         return all;
     }
 
-    private List<String> drop(Subject subject, String trigger, String function) {
+    private List<String> drop(TargetTable target, String trigger, String function) {
         return List.of(
-                "DROP TRIGGER IF EXISTS " + quoted(trigger) + " ON " + subject.table(),
+                "DROP TRIGGER IF EXISTS " + quoted(trigger) + " ON " + target.table(),
                 "DROP FUNCTION IF EXISTS " + function + "()");
     }
 
@@ -245,13 +245,13 @@ final class PostgresDialect implements Dialect {
      */
     @Override
     public Creation guard(GuardRules rules, String name, String mark) {
-        Subject subject = rules.subject();
-        String key = subject.keySql();
+        TargetTable target = rules.target();
+        String key = target.keySql();
         String needsKey = rules.needsKey(IS_GUARDED);
         String move = "";
         // A row that moves to another partition is inserted there, and must not get a key for that.
-        if (subject.catalog().isPartitioned() && subject.key().isNullable()) {
-            String id = "CAST(" + rules.valueOf("NEW", subject.columns().id()) + " AS text)";
+        if (target.catalog().isPartitioned() && target.key().isNullable()) {
+            String id = "CAST(" + rules.valueOf("NEW", target.columns().id()) + " AS text)";
             needsKey =
                     GuardRules.all(
                             needsKey,
@@ -261,17 +261,17 @@ final class PostgresDialect implements Dialect {
                             .formatted(key, id);
         }
         String insert =
-                "IF %s THEN\n  NEW.%s := %s;\nEND IF;".formatted(needsKey, key, subject.newKey());
+                "IF %s THEN\n  NEW.%s := %s;\nEND IF;".formatted(needsKey, key, target.newKey());
         String update =
                 rules.procedure(
                         "DECLARE\n%sBEGIN\n%sEND;",
                         "%s boolean :=%s;\n", "NEW.%s := %s;", rule -> raise(rules, rule));
         String when =
-                key.equals(subject.columns().id())
+                key.equals(target.columns().id())
                         ? ""
                         : "\n  WHEN (NEW.%1$s IS NULL OR NEW.%1$s IS NOT NULL)".formatted(key);
         String body = GUARD.formatted(insert.indent(2), IS_GUARDED, update.indent(2), move);
-        return trigger(subject, name, mark, "BEFORE INSERT OR UPDATE", when, body);
+        return trigger(target, name, mark, "BEFORE INSERT OR UPDATE", when, body);
     }
 
     private static String raise(GuardRules rules, String rule) {
@@ -280,13 +280,13 @@ final class PostgresDialect implements Dialect {
 
     @Override
     public Creation strictGuard(GuardRules rules, String name, String mark) {
-        Subject subject = rules.subject();
+        TargetTable target = rules.target();
         String isForeign = IS_GUARDED;
         String events = "AFTER INSERT OR UPDATE";
         String move = "";
         // A row that moves to another partition is deleted and inserted.
-        if (subject.catalog().isPartitioned()) {
-            String number = subject.columns().number();
+        if (target.catalog().isPartitioned()) {
+            String number = target.columns().number();
             isForeign =
                     GuardRules.all(
                             IS_GUARDED,
@@ -301,44 +301,44 @@ final class PostgresDialect implements Dialect {
         String body =
                 STRICT.formatted(
                         rules.isNumbered("NEW"), rules.isNumbered("OLD"), isForeign, raise);
-        return trigger(subject, name, mark, events, "", move + body);
+        return trigger(target, name, mark, events, "", move + body);
     }
 
     @Override
-    public Creation marker(Subject subject, String name, String mark) {
-        return trigger(subject, name, mark, "AFTER INSERT", " WHEN (false)", "RETURN NULL;\n");
+    public Creation marker(TargetTable target, String name, String mark) {
+        return trigger(target, name, mark, "AFTER INSERT", " WHEN (false)", "RETURN NULL;\n");
     }
 
     /** The trigger that tells {@code nextval number} of each row that becomes due. */
     Creation notifier(GuardRules rules, String name, String mark) {
-        Subject subject = rules.subject();
+        TargetTable target = rules.target();
         String body =
                 NOTIFIER.formatted(
-                        rules.lacksNumber("NEW") + " AND " + rules.holds("NEW", subject.isFinal()),
+                        rules.lacksNumber("NEW") + " AND " + rules.holds("NEW", target.isFinal()),
                         rules.lacksNumber("OLD"),
-                        rules.holds("OLD", subject.isFinal()),
-                        subject.catalog().isPartitioned()
+                        rules.holds("OLD", target.isFinal()),
+                        target.catalog().isPartitioned()
                                 ? PARTITION_ROOT
                                 : "TG_TABLE_SCHEMA || '.' || TG_TABLE_NAME",
-                        rules.valueOf("NEW", subject.columns().id()));
-        return trigger(subject, name, mark, "AFTER INSERT OR UPDATE", "", body);
+                        rules.valueOf("NEW", target.columns().id()));
+        return trigger(target, name, mark, "AFTER INSERT OR UPDATE", "", body);
     }
 
     /**
      * It names no other column than the key outside its function, because that blocks ALTER COLUMN.
      */
     private Creation trigger(
-            Subject subject, String name, String mark, String events, String when, String body) {
-        String function = qualified(subject.catalog().relation(), name);
+            TargetTable target, String name, String mark, String events, String when, String body) {
+        String function = qualified(target.catalog().relation(), name);
         // A condition may name other tables and functions, which another session may not find.
-        String path = subject.conditionsArePlain() ? "" : " SET search_path FROM CURRENT";
+        String path = target.conditionsArePlain() ? "" : " SET search_path FROM CURRENT";
         String source = dollarQuoted("nextval", FUNCTION.formatted(mark, body.indent(2)));
         String header =
                 "CREATE FUNCTION " + function + "() RETURNS trigger LANGUAGE plpgsql" + path;
-        String trigger = "CREATE TRIGGER " + quoted(name) + ' ' + events + " ON " + subject.table();
+        String trigger = "CREATE TRIGGER " + quoted(name) + ' ' + events + " ON " + target.table();
         trigger += " FOR EACH ROW" + when + "\n  EXECUTE FUNCTION " + function + "()";
         return new Creation(
-                List.of(header + " AS " + source, trigger), drop(subject, name, function));
+                List.of(header + " AS " + source, trigger), drop(target, name, function));
     }
 
     @Override
@@ -375,13 +375,13 @@ final class PostgresDialect implements Dialect {
 
     @Override
     public List<String> createIndex(
-            Subject subject, Relation relation, String name, IndexDefinition index) {
-        return List.of(index.create("CONCURRENTLY " + quoted(name), subject.sql(relation)));
+            TargetTable target, Relation relation, String name, IndexDefinition index) {
+        return List.of(index.create("CONCURRENTLY " + quoted(name), target.sql(relation)));
     }
 
     @Override
     public List<String> dropIndex(
-            Subject subject, Relation relation, String name, boolean hasColumn) {
+            TargetTable target, Relation relation, String name, boolean hasColumn) {
         return List.of("DROP INDEX CONCURRENTLY IF EXISTS " + qualified(relation, name));
     }
 }

@@ -33,17 +33,17 @@ final class Privileges {
                     "(GRANT|REVOKE) (.+?) ON %1$s\\.%1$s (?:TO|FROM) "
                             .formatted("(\\*|`(?:[^`]|``)++`|\"(?:[^\"]|\"\")++\"|[\\w$]++)"));
 
-    private final Subject subject;
+    private final TargetTable target;
     private final Session session;
     private final Set<String> held = new HashSet<>();
 
-    Privileges(Subject subject) throws SQLException {
-        this.subject = subject;
-        this.session = subject.session();
-        if (subject.dialect() instanceof PostgresDialect postgres) {
-            session.values(POSTGRES.formatted(postgres.literal(subject.table())))
+    Privileges(TargetTable target) throws SQLException {
+        this.target = target;
+        this.session = target.session();
+        if (target.dialect() instanceof PostgresDialect postgres) {
+            session.values(POSTGRES.formatted(postgres.literal(target.table())))
                     .forEach(each -> held.add(each.toString()));
-        } else if (subject.dialect() instanceof MySqlDialect mySql
+        } else if (target.dialect() instanceof MySqlDialect mySql
                 && session.accepts("SHOW GRANTS")) {
             readGrants(mySql);
         } else { // SQLite has no privileges, and neither has a server with --skip-grant-tables
@@ -53,14 +53,14 @@ final class Privileges {
 
     /** Unlike information_schema, SHOW GRANTS includes the active roles. */
     private void readGrants(MySqlDialect dialect) throws SQLException {
-        Relation relation = subject.catalog().relation();
+        Relation relation = target.catalog().relation();
         for (List<String> row : session.rows("SHOW GRANTS")) {
             Matcher grant = GRANT.matcher(row.get(0));
             if (!grant.lookingAt()) {
                 continue;
             }
-            String schema = requireNonNullElse(subject.catalog().storedName(grant.group(3)), "%");
-            String table = subject.catalog().storedName(grant.group(4));
+            String schema = requireNonNullElse(target.catalog().storedName(grant.group(3)), "%");
+            String table = target.catalog().storedName(grant.group(4));
             String covers =
                     "SELECT 1 FROM DUAL WHERE %s LIKE ?".formatted(dialect.schema(relation));
             if ((table == null || table.equalsIgnoreCase(relation.name()))
@@ -76,18 +76,18 @@ final class Privileges {
     }
 
     /** Whether an error says that the user or the server may not write. */
-    static boolean isDenied(Subject subject, SQLException e) {
-        if (subject.dialect() instanceof PostgresDialect) {
+    static boolean isDenied(TargetTable target, SQLException e) {
+        if (target.dialect() instanceof PostgresDialect) {
             return String.valueOf(e.getSQLState()).matches("42501|25006");
         }
-        return subject.dialect() instanceof MySqlDialect
+        return target.dialect() instanceof MySqlDialect
                 ? MYSQL_DENIED.contains(e.getErrorCode())
                 : e.getErrorCode() == SQLITE_READ_ONLY;
     }
 
     /** MySQL and MariaDB hide the triggers of a table from other users. */
     boolean showTriggers() {
-        return subject.dialect() instanceof PostgresDialect || has("TRIGGER");
+        return target.dialect() instanceof PostgresDialect || has("TRIGGER");
     }
 
     private boolean has(String privilege) {
@@ -98,7 +98,7 @@ final class Privileges {
     void check(List<Step> steps, boolean applies, Findings findings) throws SQLException {
         Set<String> lacking = new TreeSet<>();
         steps.forEach(step -> step.statements().forEach(sql -> lacking.addAll(neededFor(sql))));
-        if (subject.dialect() instanceof MySqlDialect
+        if (target.dialect() instanceof MySqlDialect
                 && lacking.contains("TRIGGER")
                 && has("TRIGGER")
                 && Collections.disjoint(held, List.of("SUPER", "SET_USER_ID", "SET_ANY_DEFINER"))
@@ -119,7 +119,7 @@ final class Privileges {
     }
 
     private List<String> neededFor(String sql) {
-        boolean isPostgres = subject.dialect() instanceof PostgresDialect;
+        boolean isPostgres = target.dialect() instanceof PostgresDialect;
         if (sql.startsWith("UPDATE")) {
             return List.of("UPDATE");
         } else if (sql.startsWith("CREATE TRIGGER")) {
@@ -134,14 +134,14 @@ final class Privileges {
 
     /** Whether MySQL or MariaDB keeps the user from seeing if the server replicates. */
     boolean hideReplication() throws SQLException {
-        return subject.dialect() instanceof MySqlDialect
+        return target.dialect() instanceof MySqlDialect
                 && !PrimaryCheck.showsReplication(session.connection());
     }
 
     private boolean isReplica() throws SQLException {
-        return subject.dialect() instanceof MySqlDialect
+        return target.dialect() instanceof MySqlDialect
                 ? PrimaryCheck.mySqlReplica(session.connection()) != null
-                : subject.dialect() instanceof PostgresDialect
+                : target.dialect() instanceof PostgresDialect
                         && session.holds("pg_is_in_recovery()");
     }
 }

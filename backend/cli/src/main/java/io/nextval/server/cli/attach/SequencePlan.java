@@ -31,9 +31,9 @@ record SequencePlan(SequenceDefinition definition, List<String> statements) {
      *
      * @param options the user's clauses of CREATE SEQUENCE; null if there are none
      */
-    static SequencePlan of(Session cluster, Subject subject, @Nullable String options)
+    static SequencePlan of(Session cluster, TargetTable target, @Nullable String options)
             throws SQLException {
-        InvoiceTable table = subject.described();
+        InvoiceTable table = target.described();
         String name = table.sequenceName().readable();
         SequenceDefinition existing = Definitions.of(cluster.connection(), table.sequence());
         SequencePlan plan;
@@ -45,23 +45,23 @@ record SequencePlan(SequenceDefinition definition, List<String> statements) {
                             .equals(existing.numbering().withSecret(Secret.NONE))
                     || wanted.start() != existing.start()
                     || wanted.increment() != existing.increment()) {
-                throw Subject.refusal(
+                throw TargetTable.refusal(
                         table,
                         "the sequence %2$s exists with other options. Leave out --sequence-options, or change it with ALTER SEQUENCE. If it has issued no number, you can instead run ALTER SEQUENCE %1$s NO PROTECTED; DROP SEQUENCE %1$s, and add --take-over-again"
                                 .formatted(table.sequence().toSql(), name));
             }
             plan = new SequencePlan(existing, List.of());
         } else if (options == null) {
-            throw Subject.refusal(
+            throw TargetTable.refusal(
                     table,
                     "the sequence %s does not exist. Check its name, or give its options, as in --sequence-options \"PER YEAR FORMAT 'INV-{YYYY}-{N:4}'\". For plain numbers, give an empty text"
                             .formatted(name));
         } else {
             plan = define(table, options);
         }
-        String problem = plan.problem(subject, name);
+        String problem = plan.problem(target, name);
         if (problem != null) {
-            throw Subject.refusal(table, "the sequence " + name + ' ' + problem);
+            throw TargetTable.refusal(table, "the sequence " + name + ' ' + problem);
         }
         return plan;
     }
@@ -90,14 +90,14 @@ record SequencePlan(SequenceDefinition definition, List<String> statements) {
                     ((CreateSequence) Parser.parse(sql.toString())).options().resolve(),
                     statements);
         } catch (SqlException e) {
-            throw Subject.refusal(table, "bad value for --sequence-options: " + e.getMessage());
+            throw TargetTable.refusal(table, "bad value for --sequence-options: " + e.getMessage());
         }
     }
 
-    private @Nullable String problem(Subject subject, String name) {
+    private @Nullable String problem(TargetTable target, String name) {
         Numbering numbering = definition.numbering();
-        JdbcColumns columns = subject.columns();
-        Field date = columns.date() == null ? null : subject.catalog().field(columns.date());
+        JdbcColumns columns = target.columns();
+        Field date = columns.date() == null ? null : target.catalog().field(columns.date());
         boolean needsZone =
                 (columns.setsDate() && numbering.needsDate())
                         || (date != null && date.type().contains("time"));

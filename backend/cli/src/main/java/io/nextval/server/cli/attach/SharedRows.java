@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Checks that each row of a table belongs to one description at most. One thread. */
-record SharedRows(Subject subject, Counters counters, Findings findings) {
+record SharedRows(TargetTable target, Counters counters, Findings findings) {
     /** How many rows outside {@code where} are looked up in the cluster. */
     private static final int OUTSIDE_ROWS = 50;
 
@@ -25,16 +25,16 @@ record SharedRows(Subject subject, Counters counters, Findings findings) {
     /** Returns whether another sequence certainly claims the same rows. */
     boolean checkOtherSequences(Request request) throws SQLException {
         boolean isCertain = false;
-        String own = subject.columns().where();
-        for (Map.Entry<String, String> other : subject.otherScopes().entrySet()) {
+        String own = target.columns().where();
+        for (Map.Entry<String, String> other : target.otherScopes().entrySet()) {
             String theirs = other.getValue();
-            boolean replaces = !subject.hasScope() || theirs.equals(own);
+            boolean replaces = !target.hasScope() || theirs.equals(own);
             // After a rename of the sequence, its guard still has the earlier name.
             if ((replaces && request.takesOverAgain()) || !exists(other.getKey())) {
                 continue;
             }
             String both = '(' + own + ") AND (" + theirs + ')';
-            Overlap overlap = replaces ? Overlap.CERTAIN : Overlap.of(subject, both);
+            Overlap overlap = replaces ? Overlap.CERTAIN : Overlap.of(target, both);
             if (overlap == Overlap.POSSIBLE) {
                 findings.add(
                         findings.harms,
@@ -72,14 +72,14 @@ record SharedRows(Subject subject, Counters counters, Findings findings) {
 
         String remedy =
                 "A table has one description for each sequence, so join the conditions of two with OR";
-        SqlTable rows = subject.keyedRows();
-        String sql = "SELECT " + rows.queries().columns(false) + " FROM " + subject.table();
+        SqlTable rows = target.keyedRows();
+        String sql = "SELECT " + rows.queries().columns(false) + " FROM " + target.table();
         sql += " WHERE " + rows.description().hasNumber();
-        sql += " AND " + subject.dialect().hasKey(subject.key(), subject.keySql());
+        sql += " AND " + target.dialect().hasKey(target.key(), target.keySql());
         sql += " AND CASE WHEN " + rows.description().scope() + " THEN 1 ELSE 0 END = 0";
-        sql += " ORDER BY " + subject.columns().id() + " DESC LIMIT " + OUTSIDE_ROWS;
+        sql += " ORDER BY " + target.columns().id() + " DESC LIMIT " + OUTSIDE_ROWS;
         for (Document row :
-                rows.queries().select(subject.session().connection(), sql, List.of(), 0)) {
+                rows.queries().select(target.session().connection(), sql, List.of(), 0)) {
             if (row.key() != null && counters.hasDrawnFor(row.key())) {
                 findings.harms.add(
                         "the sequence has numbered rows that where leaves out, such as id %s, and they would lose their guard. %s"

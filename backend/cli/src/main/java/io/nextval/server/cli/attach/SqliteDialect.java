@@ -126,12 +126,12 @@ final class SqliteDialect implements Dialect {
     }
 
     @Override
-    public List<Trigger> triggers(Subject subject) throws SQLException {
+    public List<Trigger> triggers(TargetTable target) throws SQLException {
         String sql =
                 "SELECT sql, name FROM sqlite_master WHERE type = 'trigger' AND lower(tbl_name) = lower(%s) ORDER BY rowid"
-                        .formatted(literal(subject.catalog().relation().name()));
+                        .formatted(literal(target.catalog().relation().name()));
         List<Trigger> all = new ArrayList<>();
-        for (List<String> row : subject.session().rows(sql)) {
+        for (List<String> row : target.session().rows(sql)) {
             all.add(new Trigger(row.get(1), row.get(0), true, List.of(DROP + quoted(row.get(1)))));
         }
         return all;
@@ -154,12 +154,12 @@ final class SqliteDialect implements Dialect {
     /** A trigger cannot change NEW, so two of them update the row after the statement has. */
     @Override
     public Creation guard(GuardRules rules, String name, String mark) {
-        Subject subject = rules.subject();
-        String table = subject.alias();
+        TargetTable target = rules.target();
+        String table = target.alias();
         String id =
-                subject.session().accepts("SELECT _rowid_ FROM " + table + " WHERE 1 = 0")
+                target.session().accepts("SELECT _rowid_ FROM " + table + " WHERE 1 = 0")
                         ? "_rowid_"
-                        : subject.columns().id();
+                        : target.columns().id();
         String row = id + " = " + (id.equals("_rowid_") ? "NEW._rowid_" : rules.valueOf("NEW", id));
         StringBuilder refuse = new StringBuilder();
         for (GuardRules.Refusal each : rules.refusals()) {
@@ -172,23 +172,23 @@ final class SqliteDialect implements Dialect {
             isLost.add(loss.condition());
         }
         String restore = values + where(row, isLost.toString(), IS_GUARDED) + ';';
-        String key = subject.keySql();
-        String fill = "UPDATE " + table + " SET " + key + " = " + subject.newKey();
+        String key = target.keySql();
+        String fill = "UPDATE " + table + " SET " + key + " = " + target.newKey();
         if (rules.fillsKeys()) {
             restore +=
                     '\n'
                             + fill
-                            + where(row, lacksKey(subject.key(), key), rules.entersScope())
+                            + where(row, lacksKey(target.key(), key), rules.entersScope())
                             + ';';
         }
         // NEW does not show a key that the guard of another sequence has just filled.
-        fill += where(row, lacksKey(subject.key(), key), rules.needsKey(IS_GUARDED)) + ';';
+        fill += where(row, lacksKey(target.key(), key), rules.needsKey(IS_GUARDED)) + ';';
         return new Creation(
                 List.of(
                         CREATE_CORRECTIONS,
-                        trigger(subject, name, "BEFORE UPDATE", mark, refuse.toString()),
-                        trigger(subject, name + "_keep", "AFTER UPDATE", mark, restore),
-                        trigger(subject, name + "_insert", "AFTER INSERT", mark, fill)),
+                        trigger(target, name, "BEFORE UPDATE", mark, refuse.toString()),
+                        trigger(target, name + "_keep", "AFTER UPDATE", mark, restore),
+                        trigger(target, name + "_insert", "AFTER INSERT", mark, fill)),
                 Stream.of("", "_insert", "_keep").map(end -> DROP + quoted(name + end)).toList());
     }
 
@@ -200,16 +200,16 @@ final class SqliteDialect implements Dialect {
         return "SELECT RAISE(ABORT, " + rules.message(rule) + ')' + where(condition, IS_GUARDED);
     }
 
-    private String trigger(Subject subject, String name, String event, String mark, String body) {
-        return TRIGGER.formatted(quoted(name), event, subject.alias(), mark, body.indent(2));
+    private String trigger(TargetTable target, String name, String event, String mark, String body) {
+        return TRIGGER.formatted(quoted(name), event, target.alias(), mark, body.indent(2));
     }
 
     /** Drops the table of the corrections, unless the guard of another table reads it. */
-    List<String> dropCorrections(Subject subject) throws SQLException {
+    List<String> dropCorrections(TargetTable target) throws SQLException {
         String others =
                 "SELECT 1 FROM sqlite_master WHERE type = 'trigger' AND instr(sql, '%s') > 0 AND lower(tbl_name) <> lower(%s)"
-                        .formatted(CORRECTIONS, literal(subject.catalog().relation().name()));
-        return subject.session().rows(others).isEmpty()
+                        .formatted(CORRECTIONS, literal(target.catalog().relation().name()));
+        return target.session().rows(others).isEmpty()
                 ? List.of("DROP TABLE IF EXISTS " + CORRECTIONS)
                 : List.of();
     }
@@ -220,8 +220,8 @@ final class SqliteDialect implements Dialect {
      */
     @Override
     public Creation strictGuard(GuardRules rules, String name, String mark) {
-        Subject subject = rules.subject();
-        String number = subject.columns().number();
+        TargetTable target = rules.target();
+        String number = target.columns().number();
         String erased = CORRECTIONS + " WHERE began = '- ' || NEW." + number;
         String refuse = raise(rules, GuardRules.FOREIGN_NUMBER, rules.isNumbered("NEW"));
         String wasNumbered = rules.isNumbered("OLD");
@@ -232,14 +232,14 @@ final class SqliteDialect implements Dialect {
         onUpdate += where(rules.lacksNumber("NEW"), wasNumbered, IS_GUARDED) + ';';
         return new Creation(
                 List.of(
-                        trigger(subject, name, "BEFORE UPDATE", mark, onUpdate),
-                        trigger(subject, name + "_insert", "AFTER INSERT", mark, refuse + ';')),
+                        trigger(target, name, "BEFORE UPDATE", mark, onUpdate),
+                        trigger(target, name + "_insert", "AFTER INSERT", mark, refuse + ';')),
                 List.of(DROP + quoted(name), DROP + quoted(name + "_insert")));
     }
 
     @Override
-    public Creation marker(Subject subject, String name, String mark) {
-        String trigger = trigger(subject, name, "AFTER DELETE", mark, "");
+    public Creation marker(TargetTable target, String name, String mark) {
+        String trigger = trigger(target, name, "AFTER DELETE", mark, "");
         return new Creation(List.of(trigger), List.of(DROP + quoted(name)));
     }
 
@@ -247,9 +247,9 @@ final class SqliteDialect implements Dialect {
      * Creates the application's AFTER triggers again, because SQLite runs the newest first. They
      * must see a write before the guard's UPDATE, as those of a full-text index assume.
      */
-    List<String> runFirst(Subject subject) throws SQLException {
+    List<String> runFirst(TargetTable target) throws SQLException {
         List<Trigger> others =
-                triggers(subject).stream().filter(each -> each.role() == null).toList();
+                triggers(target).stream().filter(each -> each.role() == null).toList();
         List<String> statements = new ArrayList<>();
         if (others.stream().anyMatch(each -> ON_UPDATE.matcher(each.source()).lookingAt())) {
             for (Trigger each : others) {
@@ -271,8 +271,8 @@ final class SqliteDialect implements Dialect {
         boolean isExact =
                 type.equals("date")
                         || numbering.zone().isEmpty()
-                        || (Subject.isInZone(numbering, stored)
-                                && Subject.isInZone(numbering, ZoneOffset.UTC));
+                        || (TargetTable.isInZone(numbering, stored)
+                                && TargetTable.isInZone(numbering, ZoneOffset.UTC));
         return new Period(
                 "CASE WHEN typeof(%1$s) = 'text' AND length(%1$s) %2$s THEN %3$s WHEN %4$s = %5$s THEN %4$s END"
                         .formatted(
@@ -302,13 +302,13 @@ final class SqliteDialect implements Dialect {
 
     @Override
     public List<String> createIndex(
-            Subject subject, Relation relation, String name, IndexDefinition index) {
+            TargetTable target, Relation relation, String name, IndexDefinition index) {
         return List.of(index.create(quoted(name), quoted(relation.name())));
     }
 
     @Override
     public List<String> dropIndex(
-            Subject subject, Relation relation, String name, boolean hasColumn) {
+            TargetTable target, Relation relation, String name, boolean hasColumn) {
         return List.of("DROP INDEX IF EXISTS " + quoted(name));
     }
 }

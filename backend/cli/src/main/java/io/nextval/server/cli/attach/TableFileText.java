@@ -23,7 +23,7 @@ final class TableFileText {
         for (Map.Entry<TableKey, String> each :
                 values(table, table.database().passwordFile()).entrySet()) {
             if (!PlainText.isPlain(each.getValue())) {
-                throw Subject.refusal(
+                throw TargetTable.refusal(
                         table,
                         "write %s on one line, and without tabs or other control characters, as a table file has it"
                                 .formatted(each.getKey().key()));

@@ -31,7 +31,7 @@ import java.util.Set;
 final class TablePlan {
     private final Request request;
     private final Request.Table files;
-    private final Subject subject;
+    private final TargetTable target;
     private final SequencePlan sequence;
     private final Counters counters;
     private final RowCounts counts;
@@ -51,7 +51,7 @@ final class TablePlan {
     TablePlan(
             Request request,
             Request.Table files,
-            Subject subject,
+            TargetTable target,
             SequencePlan sequence,
             Counters counters,
             RowCounts counts,
@@ -59,7 +59,7 @@ final class TablePlan {
             throws SQLException {
         this.request = request;
         this.files = files;
-        this.subject = subject;
+        this.target = target;
         this.sequence = sequence;
         this.counters = counters;
         this.counts = counts;
@@ -67,36 +67,36 @@ final class TablePlan {
         isInferred =
                 request.switches()
                         || counts.hasInferredKeys
-                        || (sequence.exists() && KeySwitch.hasOpenNumber(subject, counters));
-        wasStrict = new OwnTriggers(subject, new Names(subject), isInferred).has(Guard.Role.STRICT);
+                        || (sequence.exists() && KeySwitch.hasOpenNumber(target, counters));
+        wasStrict = new OwnTriggers(target, new NameAllocator(target), isInferred).has(Guard.Role.STRICT);
         isStrict = Objects.requireNonNullElse(request.isStrict(), wasStrict);
         isTakenOver =
                 !request.takesOverAgain()
                         && sequence.exists()
-                        && (subject.takeover() != null
+                        && (target.takeover() != null
                                 ? wasStrict || counters.hasDrawn()
-                                : subject.guard() != null && counts.hasDrawn);
+                                : target.guard() != null && counts.hasDrawn);
         beginsSwitch = isInferred && !request.switches() && !isGuardedWithKey();
         migration =
                 beginsSwitch
-                        ? KeySwitch.firstStep(subject)
-                        : Migration.of(subject, aim(counts), request.accepted(), findings);
+                        ? KeySwitch.firstStep(target)
+                        : Migration.of(target, aim(counts), request.accepted(), findings);
     }
 
     /** A table that was numbered before it had a record gets one only with the strict guard. */
     private Migration.Aim aim(RowCounts now) {
         TakeoverRecord record = now.record();
-        if (isTakenOver && subject.takeover() != null) {
-            record = subject.takeover();
-        } else if ((isTakenOver || isInferred) && !isStrict && subject.takeover() == null) {
+        if (isTakenOver && target.takeover() != null) {
+            record = target.takeover();
+        } else if ((isTakenOver || isInferred) && !isStrict && target.takeover() == null) {
             record = null;
         }
         Numbering numbering = sequence.definition().numbering();
         return new Migration.Aim(numbering, isInferred, request.notifies(), isStrict, record);
     }
 
-    Subject subject() {
-        return subject;
+    TargetTable target() {
+        return target;
     }
 
     RowCounts counts() {
@@ -119,7 +119,7 @@ final class TablePlan {
     /** Whether its rows already wait for their numbers. */
     boolean isAttached() {
         return isInferred
-                || (subject.guard() != null && (subject.takeover() != null || counts.hasDrawn));
+                || (target.guard() != null && (target.takeover() != null || counts.hasDrawn));
     }
 
     /** Whether a table that has had keys from the start gets its strict guard now. */
@@ -141,29 +141,29 @@ final class TablePlan {
     }
 
     private boolean isGuardedWithKey() {
-        return subject.guard() != null && subject.guard().hasKey(subject.keySql());
+        return target.guard() != null && target.guard().hasKey(target.keySql());
     }
 
     /** Says how a row loses a wrong number, so that the numbering gives it a new one. */
     String renumbering() {
-        String key = subject.keySql();
+        String key = target.keySql();
         String sql =
                 "UPDATE "
-                        + subject.table()
+                        + target.table()
                         + " SET "
-                        + subject.columns().number()
+                        + target.columns().number()
                         + " = "
-                        + subject.blank();
-        if (subject.hasKeyColumn() && !key.equals(subject.columns().id())) {
-            sql += ", " + key + " = " + subject.newKey();
+                        + target.blank();
+        if (target.hasKeyColumn() && !key.equals(target.columns().id())) {
+            sql += ", " + key + " = " + target.newKey();
         }
         String how = " as a correction (docs/reference/attach.md#correct-a-numbered-row)";
         return "Run this"
-                + (subject.guard() == null ? "" : how)
+                + (target.guard() == null ? "" : how)
                 + ": "
                 + sql
                 + " WHERE "
-                + subject.columns().id()
+                + target.columns().id()
                 + " = ID";
     }
 
@@ -177,9 +177,9 @@ final class TablePlan {
                 "If the key column was dropped or rewritten, their numbers are right, and they only need their keys back; see docs/reference/attach.md#lost-keys";
         boolean wasNumbered =
                 isTakenOver
-                        || subject.takeover() != null
-                        || (subject.guard() != null
-                                && subject.catalog().field(subject.guard().key()) == null);
+                        || target.takeover() != null
+                        || (target.guard() != null
+                                && target.catalog().field(target.guard().key()) == null);
         boolean isAccepted = request.accepted().oldNumbers();
         for (String fault :
                 now.issuedElsewhere.report(
@@ -189,7 +189,7 @@ final class TablePlan {
                                 : lostKeys
                                         + ". Only a row whose number another document has needs a new one. "
                                         + renumbering())) {
-            if (isTakenOver && (subject.takeover() == null || isAccepted)) {
+            if (isTakenOver && (target.takeover() == null || isAccepted)) {
                 findings.notes.add(fault);
             } else {
                 findings.doubts.add(
@@ -207,7 +207,7 @@ final class TablePlan {
      */
     void inspect(long unused) throws IOException, SQLException {
         noteLimits();
-        states.addAll(States.of(subject, request.accepted().oldNumbers(), findings));
+        states.addAll(StateReport.of(target, request.accepted().oldNumbers(), findings));
         String script = migration.script(migration.steps());
         String shown = script.isEmpty() ? "-- The table lacks nothing." : Migration.HEADER + script;
         report.section("Migration", shown.lines().toList());
@@ -220,25 +220,25 @@ final class TablePlan {
         report.section(
                 "Takeover, which only --apply runs", migration.script(takeover).lines().toList());
 
-        new Surroundings(subject, migration, request.accepted(), findings).check();
-        SharedRows shared = new SharedRows(subject, counters, findings);
+        new MigrationRisks(target, migration, request.accepted(), findings).check();
+        SharedRows shared = new SharedRows(target, counters, findings);
         claimsOtherRows = shared.checkOtherSequences(request);
         if (isGuardedWithKey()
                 && migration.changesGuard()
-                && subject.hasScope()
+                && target.hasScope()
                 && sequence.exists()) {
             shared.checkRowsOutside();
         }
-        Privileges privileges = new Privileges(subject);
+        Privileges privileges = new Privileges(target);
         privileges.check(migration.effective(), request.applies(), findings);
         boolean isAttached = isAttached();
         Set<String> judged =
-                new Constraints(subject)
+                new Constraints(target)
                         .check(counters, unused, isAttached, request.accepted(), findings);
         summary.add(
                 "Checked: %s old numbers against the format and the counters."
                         .formatted(counts.record().oldRows()));
-        String column = subject.columns().number() + (isAttached ? " alone: " : ": ");
+        String column = target.columns().number() + (isAttached ? " alone: " : ": ");
         String names = judged.isEmpty() ? "none" : String.join(", ", judged);
         summary.add("Checked: the constraints and indexes on " + column + names + '.');
         checkTriggers(privileges.showTriggers(), isAttached);
@@ -264,7 +264,7 @@ final class TablePlan {
                     "--accept-triggers");
             return;
         }
-        ApplicationTriggers triggers = new ApplicationTriggers(subject);
+        ApplicationTriggers triggers = new ApplicationTriggers(target);
         if (triggers.isEmpty()) {
             summary.add("Checked: the table has no trigger of the application.");
             return;
@@ -276,16 +276,16 @@ final class TablePlan {
         }
         for (Step step : migration.steps()) {
             if (step instanceof Step.Keys keys) {
-                String rows = subject.hasKeyColumn() ? keys.condition() : keys.rows();
+                String rows = target.hasKeyColumn() ? keys.condition() : keys.rows();
                 findings.notes.add(
                         "giving keys to %s rows runs the table's UPDATE triggers for each of them, and so does storing each number. The triggers must allow that for a final row, in a session without the application's settings"
-                                .formatted(subject.count(rows)));
+                                .formatted(target.count(rows)));
             }
         }
     }
 
     private void noteLimits() {
-        if (subject.guard() != null && !isGuardedWithKey()) {
+        if (target.guard() != null && !isGuardedWithKey()) {
             findings.notes.add(
                     "the key column changes. Stop the numbering first, once nextval number --once has nothing left to do, because a row draws again under a new key");
         }
@@ -297,8 +297,8 @@ final class TablePlan {
             findings.notes.add(
                     "the strict guard also refuses the numbering of releases before 0.7.0, so upgrade every instance of it first");
         }
-        for (String sql : Arrays.asList(subject.columns().series(), subject.columns().date())) {
-            if (sql != null && subject.catalog().field(sql) == null) {
+        for (String sql : Arrays.asList(target.columns().series(), target.columns().date())) {
+            if (sql != null && target.catalog().field(sql) == null) {
                 findings.notes.add(
                         "the guard refuses a change of %s only if an UPDATE of this table causes it. It cannot keep the value when NULL is written, or see a change in another table"
                                 .formatted(sql));
@@ -310,7 +310,7 @@ final class TablePlan {
     void checkTable() throws SQLException {
         boolean isComplete = migration.effective().isEmpty();
         List<String> corrected = new ArrayList<>();
-        for (String warning : warnings(subject.hasKeyColumn())) {
+        for (String warning : warnings(target.hasKeyColumn())) {
             // The migration remedies only the warnings that name this command.
             if (isComplete || !warning.contains("nextval attach")) {
                 findings.doubts.add(warning);
@@ -335,24 +335,24 @@ final class TablePlan {
      * @param now what its rows showed when the counters were moved
      */
     void complete(RowCounts now) throws SQLException, InterruptedException {
-        Migrator migrator = new Migrator(subject, request.patience(), findings);
+        Migrator migrator = new Migrator(target, request.patience(), findings);
         Migration.Aim aim = aim(now);
         for (Step step :
-                new OwnTriggers(subject, new Names(subject), isInferred).takeover(aim.takeover())) {
+                new OwnTriggers(target, new NameAllocator(target), isInferred).takeover(aim.takeover())) {
             try {
                 migrator.execute(step);
             } catch (SQLException e) {
                 // A user who has left the migration to the table's owner may create no trigger.
-                boolean isDenied = Privileges.isDenied(subject, e);
-                (isDenied && subject.takeover() == null ? findings.notes : findings.doubts)
+                boolean isDenied = Privileges.isDenied(target, e);
+                (isDenied && target.takeover() == null ? findings.notes : findings.doubts)
                         .add(
                                 "the takeover is not recorded in the table, so the audit cannot tell every old number from one that the application gives later: %s. Run the command again as the table's owner"
-                                        .formatted(subject.described().database().words(e)));
+                                        .formatted(target.described().database().words(e)));
             }
         }
         findings.doubts.addAll(warnings(true));
         Duration patience = isInferred ? request.patience() : Duration.ZERO;
-        String left = KeySwitch.awaitRowsWithoutKey(subject, patience);
+        String left = KeySwitch.awaitRowsWithoutKey(target, patience);
         if (!left.equals("0")) {
             findings.doubts.add(
                     "due rows without a key: "
@@ -364,7 +364,7 @@ final class TablePlan {
     }
 
     private void apply(String title, List<Step> steps) throws SQLException, InterruptedException {
-        Migrator migrator = new Migrator(subject, request.patience(), findings);
+        Migrator migrator = new Migrator(target, request.patience(), findings);
         if (!steps.isEmpty()) {
             report.title(title);
             for (Step step : steps) {
@@ -375,8 +375,8 @@ final class TablePlan {
     }
 
     private List<String> warnings(boolean withKey) throws SQLException {
-        InvoiceTable table = subject.described().withKey(withKey ? subject.keySql() : null);
-        SqlTable rows = Subject.rows(subject.session(), table);
+        InvoiceTable table = target.described().withKey(withKey ? target.keySql() : null);
+        SqlTable rows = TargetTable.rows(target.session(), table);
         rows.useZone(sequence.zone());
         return rows.warnings().stream()
                 .filter(each -> !(findings.acceptsNoIndex && each.contains("unique constraint")))
@@ -385,7 +385,7 @@ final class TablePlan {
 
     /** Prints the table file, and what comes next or undoes the run. */
     void finish(boolean hasApplied) throws IOException {
-        InvoiceTable table = subject.described().withKey(subject.keySql());
+        InvoiceTable table = target.described().withKey(target.keySql());
         String text = TableFileText.of(table, files.passwordFile());
         report.section("Table file", text.lines().toList());
         if (hasApplied) {
@@ -396,15 +396,15 @@ final class TablePlan {
             findings.notes.add(
                     "the table file lacks the URL's password. Put it into a file, and name that with database-password-file");
         }
-        if (subject.columns().key() == null && files.tableFile() == null) {
+        if (target.columns().key() == null && files.tableFile() == null) {
             findings.notes.add(
                     "add key-column = %s to the table file, or pass --write-table-file"
-                            .formatted(subject.keySql()));
+                            .formatted(target.keySql()));
         }
         if (beginsSwitch) {
             report.section(
                     "Steps of the switch",
-                    KeySwitch.steps(subject, hasApplied || subject.hasKeyColumn()));
+                    KeySwitch.steps(target, hasApplied || target.hasKeyColumn()));
             findings.doubts.add(
                     "the table is being numbered without a key column, and its switch is not complete. Follow the steps above");
         } else if (!claimsOtherRows) { // its statements would drop the other sequence's guard

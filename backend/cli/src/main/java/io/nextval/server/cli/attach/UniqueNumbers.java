@@ -24,17 +24,17 @@ import java.util.Set;
  * Defines the unique index of a table's numbers. A formatted text identifies a document within its
  * series, and a bare number only within its series and its period. One thread.
  */
-record UniqueNumbers(Subject subject, Numbering numbering, boolean isStrict, Findings findings) {
+record UniqueNumbers(TargetTable target, Numbering numbering, boolean isStrict, Findings findings) {
     /** Each old duplicate is a term of the index's condition. */
     private static final int DUPLICATES_MAX = 200;
 
     private boolean isBare() {
-        return !subject.description().shape().storesText() || numbering.format().isEmpty();
+        return !target.description().shape().storesText() || numbering.format().isEmpty();
     }
 
     private @Nullable String series() {
         return numbering.series() && (isBare() || !numbering.printsSeries())
-                ? subject.columns().series()
+                ? target.columns().series()
                 : null;
     }
 
@@ -53,15 +53,15 @@ record UniqueNumbers(Subject subject, Numbering numbering, boolean isStrict, Fin
         return index.predicate().isEmpty()
                 || (!index.name().startsWith("nextval_")
                         && Collections.disjoint(
-                                subject.catalog().mentioned(index.predicate()),
-                                subject.counterFields())
-                        && !new IndexRules(subject.catalog(), subject.description())
+                                target.catalog().mentioned(index.predicate()),
+                                target.counterFields())
+                        && !new IndexRules(target.catalog(), target.description())
                                 .isOfOtherScope(index));
     }
 
     /** Whether a unique index refuses numbers that the sequence gives. */
     boolean isTooStrict(Index index) {
-        Set<Field> shared = new HashSet<>(Set.of(subject.number()));
+        Set<Field> shared = new HashSet<>(Set.of(target.number()));
         if (needsPeriod() && field(series()) != null) {
             shared.add(field(series()));
         }
@@ -71,12 +71,12 @@ record UniqueNumbers(Subject subject, Numbering numbering, boolean isStrict, Fin
     }
 
     private @Nullable Field field(@Nullable String sql) {
-        return sql == null ? null : subject.catalog().field(sql);
+        return sql == null ? null : target.catalog().field(sql);
     }
 
     /** Returns null, and says why, if no index can tell which numbers must differ. */
     @Nullable IndexDefinition definition() {
-        JdbcColumns columns = subject.columns();
+        JdbcColumns columns = target.columns();
         String series = series();
         Field date = field(columns.date());
         if ((series != null && hasSubquery(series))
@@ -90,16 +90,16 @@ record UniqueNumbers(Subject subject, Numbering numbering, boolean isStrict, Fin
         Field ofSeries = field(series);
         boolean isPlain = series == null || (ofSeries != null && !ofSeries.isNullable());
         if (series != null) {
-            parts.add(isPlain ? series : subject.dialect().seriesOrEmpty(series));
+            parts.add(isPlain ? series : target.dialect().seriesOrEmpty(series));
         }
         if (needsPeriod() && date != null) {
-            Dialect dialect = subject.dialect();
+            Dialect dialect = target.dialect();
             Dialect.Period period =
                     dialect.period(
                             dialect.quoted(date.name()),
                             date.type(),
                             numbering,
-                            subject.timestampZone());
+                            target.timestampZone());
             parts.add('(' + period.sql() + ')');
             if (!period.isExact()) {
                 findings.notes.add(
@@ -107,14 +107,14 @@ record UniqueNumbers(Subject subject, Numbering numbering, boolean isStrict, Fin
             }
         }
         parts.add(columns.number());
-        TableDescription table = subject.description();
+        TableDescription table = target.description();
         String predicate =
-                table.hasNumber() + (subject.hasScope() ? " AND (" + columns.where() + ")" : "");
+                table.hasNumber() + (target.hasScope() ? " AND (" + columns.where() + ")" : "");
         return new IndexDefinition(
                 true,
                 parts,
                 predicate,
-                isPlain && !needsPeriod() && table.placeholder() == null && !subject.hasScope());
+                isPlain && !needsPeriod() && table.placeholder() == null && !target.hasScope());
     }
 
     private static boolean hasSubquery(String sql) {
@@ -127,8 +127,8 @@ record UniqueNumbers(Subject subject, Numbering numbering, boolean isStrict, Fin
      */
     @Nullable IndexDefinition withoutOldDuplicates(IndexDefinition index) throws SQLException {
         List<String> compared =
-                index.isPlain() ? index.parts() : subject.dialect().compared(index.parts());
-        List<String> values = new ArrayList<>(List.of(subject.columns().number()));
+                index.isPlain() ? index.parts() : target.dialect().compared(index.parts());
+        List<String> values = new ArrayList<>(List.of(target.columns().number()));
         if (series() != null) {
             values.add(0, index.parts().get(0));
         }
@@ -137,7 +137,7 @@ record UniqueNumbers(Subject subject, Numbering numbering, boolean isStrict, Fin
                         + " AS a"
                         + (values.size() == 1 ? "" : ", " + values.get(1) + " AS b");
         String rows =
-                subject.table()
+                target.table()
                         + " WHERE "
                         + index.predicate()
                         + " AND "
@@ -146,12 +146,12 @@ record UniqueNumbers(Subject subject, Numbering numbering, boolean isStrict, Fin
                 "SELECT DISTINCT * FROM (SELECT %s, count(*) OVER (PARTITION BY %s) AS copies FROM %s IS NOT NULL) AS nextval_rows WHERE copies > 1"
                         .formatted(shown, String.join(", ", compared), rows);
         Set<String> terms = new LinkedHashSet<>();
-        try (Statement statement = subject.session().connection().createStatement();
+        try (Statement statement = target.session().connection().createStatement();
                 ResultSet row = statement.executeQuery(sql + " LIMIT " + (DUPLICATES_MAX + 1))) {
             while (row.next()) {
                 List<String> equal = new ArrayList<>();
                 for (int i = 0; i < values.size(); i++) {
-                    String literal = subject.dialect().literalOf(row.getObject(i + 1));
+                    String literal = target.dialect().literalOf(row.getObject(i + 1));
                     equal.add(values.get(i) + " = " + literal);
                 }
                 terms.add(" AND NOT (" + String.join(" AND ", equal) + ")");
@@ -177,7 +177,7 @@ record UniqueNumbers(Subject subject, Numbering numbering, boolean isStrict, Fin
     /** Whether MySQL would compute an index's value in the time zone of each session. */
     boolean dependsOnSession(IndexDefinition index) {
         return !index.isPlain()
-                && subject
+                && target
                         .catalog()
                         .mentioned(String.join(" ", index.parts()) + ' ' + index.predicate())
                         .stream()

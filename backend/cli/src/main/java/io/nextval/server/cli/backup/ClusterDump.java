@@ -71,9 +71,9 @@ public final class ClusterDump {
     private final Instant begun = Instant.now().truncatedTo(ChronoUnit.SECONDS);
     private final Set<String> users = new HashSet<>();
     private final Set<String> schemas = new HashSet<>();
-    private final Names cut = new Names();
-    private final Names damaged = new Names();
-    private final Names unfinished = new Names();
+    private final NameSample cut = new NameSample();
+    private final NameSample damaged = new NameSample();
+    private final NameSample unfinished = new NameSample();
 
     /** The sequences whose load ends with the dump, after their keys, accounts and counters. */
     private final List<QualifiedName> endLast = new ArrayList<>();
@@ -84,7 +84,7 @@ public final class ClusterDump {
     private long sequences;
 
     /** The first few of some sequences, and how many there are. */
-    private static final class Names {
+    private static final class NameSample {
         private final List<String> first = new ArrayList<>();
         private long count;
 

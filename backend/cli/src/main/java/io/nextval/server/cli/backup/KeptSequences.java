@@ -121,7 +121,7 @@ public final class KeptSequences {
         }
         AdvanceCounters.Position at = positions.exact(name, then, withMargin);
         long last = at.called() ? at.value() : at.value() - then.increment();
-        if (CounterPositions.isBehind(
+        if (CounterPositions.hasNotReached(
                         now.of(at.series(), at.day()), at, now.definition().increment())
                 && now.mayIssue(at.series(), at.day(), last)) {
             kept.remove(name);

@@ -27,7 +27,7 @@ public final class IdRepair {
     private final Connection cluster;
     private final IdColumns ids;
 
-    private record Move(QualifiedName name, boolean isBehind, IdEvidence to) {}
+    private record Move(QualifiedName name, boolean isNeeded, IdEvidence to) {}
 
     public IdRepair(Connection cluster, IdColumns ids) {
         this.cluster = cluster;
@@ -42,11 +42,11 @@ public final class IdRepair {
         }
         for (Move move : moves) {
             String name = move.name().toSql();
-            if (move.isBehind() && !dryRun) {
+            if (move.isNeeded() && !dryRun) {
                 advance(move);
             }
             report.accept(
-                    move.isBehind()
+                    move.isNeeded()
                             ? "%s %s past its stored ids, and continues after %s."
                                     .formatted(
                                             name,
@@ -55,15 +55,15 @@ public final class IdRepair {
                             : name + " is already past its stored ids.");
             move.to().columns().forEach(column -> report.accept("  " + column));
         }
-        if (!dryRun && moves.stream().anyMatch(Move::isBehind)) {
+        if (!dryRun && moves.stream().anyMatch(Move::isNeeded)) {
             report.accept(
                     "Restart the applications that hold blocks of ids, as Hibernate's optimizers do.");
         }
     }
 
     /** Whether a sequence of the cluster could repeat a stored id. */
-    public boolean isBehind(QualifiedName name) throws SQLException, IOException {
-        return plan(name).isBehind();
+    public boolean mayRepeatStoredId(QualifiedName name) throws SQLException, IOException {
+        return plan(name).isNeeded();
     }
 
     private Move plan(QualifiedName name) throws SQLException, IOException {
@@ -83,7 +83,7 @@ public final class IdRepair {
         // Clients may be drawing, so only a position that is read after the ids can be behind them.
         AdvanceCounters.Position now = live.ownPosition();
         IdRule rule = new IdRule(definition, recorded, now.value(), now.called());
-        if (rule.isBehind(found.stored()) && rule.exhausts(found.stored())) {
+        if (rule.mayRepeat(found.stored()) && rule.exhausts(found.stored())) {
             throw ids.line(name)
                     .refusal(
                             "the ids of %s reach its %s (%s). Change that bound, or name a view that has only this sequence's ids"
@@ -93,7 +93,7 @@ public final class IdRepair {
                                             String.join("; ", found.report())));
         }
         IdEvidence to = rule.after(found.stored(), found.report());
-        return new Move(name, rule.isBehind(found.stored()), to);
+        return new Move(name, rule.mayRepeat(found.stored()), to);
     }
 
     private @Nullable String comment(QualifiedName name) throws SQLException {

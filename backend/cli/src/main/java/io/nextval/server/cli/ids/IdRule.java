@@ -104,7 +104,7 @@ final class IdRule {
      * Whether a running sequence could repeat an id. Only its recorded optimizers count, if it has
      * any, because a healthy pooled-lo always has ids beyond the last value.
      */
-    boolean isBehind(List<StoredIds> stored) {
+    boolean mayRepeat(List<StoredIds> stored) {
         return steps(next, stored, !recorded.isEmpty()).min(valuesLeft()).signum() > 0;
     }
 

@@ -187,7 +187,7 @@ final class CounterImport {
                         index >= 0
                                 ? rule.continued(dumped.positions().get(index))
                                 : ownBounds.continuedUnlisted(now.series(), now.day());
-                boolean behind = CounterPositions.isBehind(now, target, here.increment());
+                boolean behind = CounterPositions.hasNotReached(now, target, here.increment());
                 boolean moves =
                         behind
                                 && !isClosed(before, now)

@@ -216,7 +216,7 @@ public final class Importer {
         }
         if (!sequence.cycle()
                 && sequence.isPast(place.next())
-                && !place.isBehind(sequence.next())) {
+                && !place.hasNotReached(sequence.next())) {
             // A cap keeps the source from the cluster's values, so it needs no margin.
             return moveOn(sequence, sequence.next(), place);
         }
@@ -280,7 +280,7 @@ public final class Importer {
                             + sequence.increment()
                             + " in the source; make them equal");
         }
-        if (!before.isBehind(target)) {
+        if (!before.hasNotReached(target)) {
             String problem = ColumnLimits.problem(sequence, before.next());
             return problem.isEmpty()
                     ? Outcome.of(sequence, before, before.next(), Outcome.Kind.LEFT_ALONE, "")
@@ -294,7 +294,7 @@ public final class Importer {
             return Outcome.of(sequence, before, target, Outcome.Kind.WOULD_MOVE_ON, "");
         }
         Place after = before;
-        while (after.isBehind(target)) {
+        while (after.hasNotReached(target)) {
             cluster.skip(sequence.name(), after, target, options.reason());
             if (after.cached()) {
                 endBlocks(sequence.name(), after.cache());

@@ -26,7 +26,8 @@ record Place(
         return called ? last.add(BigInteger.valueOf(increment)) : last;
     }
 
-    boolean isBehind(BigInteger target) {
+    /** Whether the next draw would return a value before the target. */
+    boolean hasNotReached(BigInteger target) {
         int further = target.compareTo(next());
         return increment > 0 ? further > 0 : further < 0;
     }

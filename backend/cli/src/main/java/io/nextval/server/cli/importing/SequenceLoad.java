@@ -227,7 +227,7 @@ final class SequenceLoad {
     private void skipLast(TargetCluster target) throws SQLException {
         Place place = position.ended() || isUsed ? target.place(name.name()) : null;
         BigInteger past = isUsed ? source.next() : source.next().add(source.increment());
-        if (place != null && place.isBehind(past)) {
+        if (place != null && place.hasNotReached(past)) {
             target.skip(name.name(), place, past, options.reason());
         }
     }

@@ -1,6 +1,6 @@
 package io.nextval.server.cli.options;
 
-import io.nextval.server.cli.documents.cells.States;
+import io.nextval.server.cli.documents.cells.ExportStates;
 import io.nextval.server.cli.documents.source.DescribedTable;
 import io.nextval.server.cli.documents.source.DocumentColumns;
 import io.nextval.server.cli.documents.source.DocumentSource;
@@ -304,7 +304,7 @@ public final class DocumentOptions {
                         of.one(date, "--date-column"),
                         of.one(state, "--state-column"),
                         of.one(reason, "--reason-column"),
-                        States.parse(states),
+                        ExportStates.parse(states),
                         verbatim,
                         lineItems);
         if (columns.code() != null && columns.number() != null) {

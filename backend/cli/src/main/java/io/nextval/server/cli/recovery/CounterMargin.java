@@ -90,7 +90,7 @@ final class CounterMargin {
         for (CounterList list : earlier) {
             AdvanceCounters.Position before = position(list, counter);
             furthest =
-                    CounterPositions.isBehind(furthest, before, definition.increment())
+                    CounterPositions.hasNotReached(furthest, before, definition.increment())
                             ? before
                             : furthest;
         }

@@ -79,7 +79,7 @@ final class GroupReconciler {
     void adopt(SlotOwners slots) {
         new OfflineTransfers(catalog.state()).replacePlacement(groups.size() - 1, slots.map());
         for (OfflineGroup group : groups) {
-            new OfflineTransfers(group.state()).settle();
+            new OfflineTransfers(group.state()).markComplete();
         }
         // A queued task must not run again on slots that have arrived from after its end.
         for (int slot = 0; slot < Slots.COUNT; slot++) {

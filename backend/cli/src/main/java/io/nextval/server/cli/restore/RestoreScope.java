@@ -58,14 +58,14 @@ public record RestoreScope(Predicate<QualifiedName> selected, Set<QualifiedName>
                                 + name.toSql()
                                 + " has documents, but --include, --exclude or --schema leaves it out; correct these options");
             } else if (kept.contains(name)
-                    && isBehind(cluster, name, documents.of(name), sources.margins().lostRows())) {
+                    && mayRepeatDocumentNumber(cluster, name, documents.of(name), sources.margins().lostRows())) {
                 requireRereadable(name, documents.of(name));
                 kept.remove(name);
             }
         }
         for (QualifiedName name : candidates) {
             IdColumns ids = sources.idsOf(name);
-            if (ids != null && selected.test(name) && new IdRepair(cluster, ids).isBehind(name)) {
+            if (ids != null && selected.test(name) && new IdRepair(cluster, ids).mayRepeatStoredId(name)) {
                 kept.remove(name);
             }
         }
@@ -76,7 +76,7 @@ public record RestoreScope(Predicate<QualifiedName> selected, Set<QualifiedName>
         return selected.test(name) && !kept.contains(name);
     }
 
-    private static boolean isBehind(
+    private static boolean mayRepeatDocumentNumber(
             Connection cluster, QualifiedName name, DocumentSources.Given given, boolean lostRows)
             throws SQLException, IOException {
         SequenceDefinition definition = Definitions.of(cluster, name);

@@ -405,7 +405,7 @@ final class RestoredSequence implements Closeable {
                                     counter,
                                     to,
                                     (now, later) ->
-                                            CounterPositions.isBehind(
+                                            CounterPositions.hasNotReached(
                                                             now, later, definition.increment())
                                                     ? later
                                                     : now));

@@ -86,7 +86,7 @@ final class SourceSequenceTest {
                         value,
                         called);
         BigInteger goal = BigInteger.valueOf(target);
-        if (place.isBehind(goal)) {
+        if (place.hasNotReached(goal)) {
             long draws = place.drawsTo(goal).longValueExact();
             long next = place.next().longValueExact() + increment * (draws + others);
             long past = down ? target - next : next - target;

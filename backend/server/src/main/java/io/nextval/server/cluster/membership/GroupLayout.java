@@ -81,7 +81,7 @@ public final class GroupLayout {
      * The next change of a group; null if none is needed, or if the change has to wait. The voters
      * change only if a quorum of the new voters is ready.
      *
-     * @param now the current configuration, which must be settled
+     * @param now the current configuration, which must be stable
      * @param self the leader. It cannot take its own vote away, and must transfer its leadership
      *     first
      * @param wanted the result of {@link #voters}

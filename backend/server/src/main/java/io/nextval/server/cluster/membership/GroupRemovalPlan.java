@@ -55,7 +55,7 @@ final class GroupRemovalPlan {
             NodeRemovalPlan.Blocked lost =
                     blocked(" has no quorum that this node can reach", now.voters(), false);
             return new NodeRemovalPlan.Blocked(lost.cause(), lost.remedy() + RECOVERY);
-        } else if (!now.settled()) {
+        } else if (!now.stable()) {
             return new NodeRemovalPlan.Blocked(
                     name() + " has a membership change in progress",
                     "Try again soon; if that does not help, start all nodes.");

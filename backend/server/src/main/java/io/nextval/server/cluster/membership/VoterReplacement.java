@@ -48,7 +48,7 @@ public final class VoterReplacement {
                 .forEach(node -> zones.put(PeerIds.of(node), node.zone()));
     }
 
-    /** The next change of a settled group; null if none is needed or possible. */
+    /** The next change of a stable group; null if none is needed or possible. */
     public @Nullable GroupPeers next(GroupPeers now) {
         boolean odd = now.voters().size() % 2 == 1;
         String filler = awaitsDeadLearner(now) ? best(now) : null;

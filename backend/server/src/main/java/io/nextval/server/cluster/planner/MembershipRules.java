@@ -56,7 +56,7 @@ final class MembershipRules {
         boolean full = now.voters().size() >= wanted.size() && staying.containsAll(now.voters());
         Function<String, String> obstacle = peer -> obstacle(group, peer, full);
         GroupPeers next = null;
-        if (now.settled()) {
+        if (now.stable()) {
             next =
                     GroupLayout.next(
                             now, self, wanted, staying, peer -> obstacle.apply(peer).isEmpty());
@@ -163,7 +163,7 @@ final class MembershipRules {
                         Action.Kind.MEMBERSHIP,
                         "change the voters",
                         wantedVoters(wanted),
-                        now.settled() ? found : "the previous change is not committed yet"));
+                        now.stable() ? found : "the previous change is not committed yet"));
     }
 
     private static String wantedVoters(List<String> wanted) {
@@ -211,7 +211,7 @@ final class MembershipRules {
                         .filter(other -> wanted(other).contains(peer))
                         .allMatch(
                                 other ->
-                                        other.peers().settled()
+                                        other.peers().stable()
                                                 && other.peers().voters().contains(peer));
     }
 
@@ -244,7 +244,7 @@ final class MembershipRules {
     }
 
     private static boolean hasLeft(GroupHealth group, String peer) {
-        return group.peers().settled() && !group.peers().has(peer);
+        return group.peers().stable() && !group.peers().has(peer);
     }
 
     /** This node's copy of a group's members may be from before the leaving node joined. */

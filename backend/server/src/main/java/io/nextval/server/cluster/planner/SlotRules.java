@@ -236,7 +236,7 @@ final class SlotRules {
             return "group "
                     + (source.leader().isEmpty() ? move.from() : move.to())
                     + " has no leader";
-        } else if (!target.peers().settled()
+        } else if (!target.peers().stable()
                 || target.peers().voters().size() < voters - (1 - voters % 2)) {
             return "group " + move.to() + " does not have all its voters yet";
         } else if (target.contents().version() < health.catalog().contents().version()

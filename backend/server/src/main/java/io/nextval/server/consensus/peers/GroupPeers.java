@@ -14,21 +14,21 @@ import java.util.stream.Stream;
  *
  * @param voters the replicas that vote
  * @param learners the replicas that receive the log but do not vote
- * @param settled whether the configuration is committed, and is not a joint one
+ * @param stable whether the configuration is committed, and is not a joint one
  */
-public record GroupPeers(List<String> voters, List<String> learners, boolean settled) {
+public record GroupPeers(List<String> voters, List<String> learners, boolean stable) {
     public static final GroupPeers NONE = new GroupPeers(List.of(), List.of(), false);
 
     public static GroupPeers of(RaftServer.Division division) {
         RaftConfiguration in = division.getRaftConf();
-        boolean settled =
+        boolean stable =
                 in.getPreviousPeers(RaftPeerRole.FOLLOWER).isEmpty()
                         && in.getPreviousPeers(RaftPeerRole.LISTENER).isEmpty()
                         && in.getLogEntryIndex() <= division.getRaftLog().getLastCommittedIndex();
         return new GroupPeers(
                 ids(in.getCurrentPeers(RaftPeerRole.FOLLOWER)),
                 ids(in.getCurrentPeers(RaftPeerRole.LISTENER)),
-                settled);
+                stable);
     }
 
     private static List<String> ids(Collection<RaftPeer> peers) {

@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 public final class PendingBatch {
     private final Proposer proposer;
     private final List<Proposal> proposals;
-    private final AtomicBoolean settled = new AtomicBoolean();
+    private final AtomicBoolean hasOutcome = new AtomicBoolean();
     private final EntryTimes times = new EntryTimes(System.nanoTime());
     private volatile @Nullable TransactionContext transaction;
 
@@ -46,8 +46,8 @@ public final class PendingBatch {
 
     /** The entry was applied on this node; answers are in the order of the commands. */
     public void applied(List<Answer> answers) {
-        if (settle()) {
-            proposer.settled();
+        if (claimOutcome()) {
+            proposer.batchEnded();
             boolean began = DeferredWakeUps.begin();
             try {
                 for (int i = 0; i < proposals.size(); i++) {
@@ -65,16 +65,16 @@ public final class PendingBatch {
 
     /** Reports that the entry was not appended to the log. */
     public void refused() {
-        if (settle()) {
-            proposer.settled();
+        if (claimOutcome()) {
+            proposer.batchEnded();
             proposals.forEach(Proposal::notLeader);
         }
     }
 
     /** Reports that the entry may be in the log, but that this node will not learn its outcome. */
     public void lost() {
-        if (settle()) {
-            proposer.settled();
+        if (claimOutcome()) {
+            proposer.batchEnded();
             for (Proposal proposal : proposals) {
                 proposal.inEntry(times);
                 proposal.unknown();
@@ -82,7 +82,8 @@ public final class PendingBatch {
         }
     }
 
-    private boolean settle() {
-        return settled.compareAndSet(false, true);
+    /** Returns true only for the first caller, which then reports the outcome. */
+    private boolean claimOutcome() {
+        return hasOutcome.compareAndSet(false, true);
     }
 }

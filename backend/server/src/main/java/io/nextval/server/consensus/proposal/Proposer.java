@@ -35,7 +35,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * linearizability: values are assigned when the entry is applied, and only then is an answer sent.
  *
  * <p><b>Completion.</b> An entry's {@link PendingBatch} reports one outcome: either this node has
- * applied the entry, or Ratis has failed the request. {@link PendingBatch#settle} decides the race.
+ * applied the entry, or Ratis has failed the request. {@link PendingBatch#claimOutcome} decides the race.
  */
 public final class Proposer implements AutoCloseable {
     /**
@@ -60,7 +60,7 @@ public final class Proposer implements AutoCloseable {
 
     static final long BUSY_NANOS = 25_000_000;
 
-    /** Hands an encoded entry to the log. May block; must settle the batch if it cannot. */
+    /** Hands an encoded entry to the log. May block; must give the batch an outcome if it cannot. */
     public interface Log {
         void append(byte[] entry, PendingBatch batch);
     }
@@ -149,7 +149,7 @@ public final class Proposer implements AutoCloseable {
     }
 
     /** Called when a batch has its outcome, so that the next entry can be sent. */
-    void settled() {
+    void batchEnded() {
         inFlight.decrementAndGet();
         wake();
     }

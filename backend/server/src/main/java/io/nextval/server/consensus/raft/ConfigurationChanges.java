@@ -48,7 +48,7 @@ final class ConfigurationChanges {
                     || !GroupPeers.of(leader)
                             .equals(new GroupPeers(before.voters(), before.learners(), true))) {
                 throw new IOException(
-                        leader.getMemberId() + " is not the leader of a settled " + before);
+                        leader.getMemberId() + " is not the leader of a stable " + before);
             }
             term = leader.getInfo().getCurrentTerm();
             index =

@@ -53,7 +53,7 @@ record SlowCall(
     }
 
     /** One line with the request, its duration, the time per phase, and the client. */
-    String text(SlowCalls.Names names) {
+    String text(SlowCalls.NameLookup names) {
         StringBuilder line = new StringBuilder(160);
         appendRequest(line, names);
         line.append(", ").append(millis(written - read)).append(" ms");
@@ -87,7 +87,7 @@ record SlowCall(
         return TimeUnit.NANOSECONDS.toMillis(nanos);
     }
 
-    private void appendRequest(StringBuilder line, SlowCalls.Names names) {
+    private void appendRequest(StringBuilder line, SlowCalls.NameLookup names) {
         if (request instanceof Next next) {
             appendDraw(line, next.count(), names.of(next.group(), next.sequenceId()));
         } else if (request instanceof NextByName next) {

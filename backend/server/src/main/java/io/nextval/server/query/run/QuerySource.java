@@ -91,7 +91,7 @@ public interface QuerySource {
 
     /** Returns the same with the moves that change it. */
     default MoveProgress moves() {
-        return MoveProgress.settled(slots());
+        return MoveProgress.idle(slots());
     }
 
     /** Returns the settings of this node that users may see. */

@@ -76,7 +76,7 @@ final class Checks {
                         .count();
         String change = "group " + group.number + ": " + before + " becomes " + after;
         require(
-                before.settled() && changed <= 1,
+                before.stable() && changed <= 1,
                 "more than one vote changes at once in " + change);
         require(after.voters().contains(leader.peer), "the leader loses its vote in " + change);
         require(
@@ -235,7 +235,7 @@ final class Checks {
                                 one ->
                                         cluster.nodes.stream()
                                                 .allMatch(other -> cluster.connects(one, other)));
-        if (!connected || !group.hasQuorum(leader, group.peers) || !group.latestPeers().settled()) {
+        if (!connected || !group.hasQuorum(leader, group.peers) || !group.latestPeers().stable()) {
             return null;
         }
         return group.peers.voters().stream()

@@ -259,7 +259,7 @@ final class SimulatedGroup {
         boolean possible =
                 from == leader
                         && peers.voters().contains(to.peer)
-                        && latestPeers().settled()
+                        && latestPeers().stable()
                         && accepts(from, to)
                         && hasQuorum(to, peers);
         transferring |= from == leader;

@@ -42,9 +42,9 @@ public final class TaskQueue {
      * An open task.
      *
      * @param userId the user who must own the affected objects; 0 for no check
-     * @param settled whether the client will no longer ask for the outcome
+     * @param acknowledged whether the client will no longer ask for the outcome
      */
-    record Open(Task task, long userId, boolean settled) {}
+    record Open(Task task, long userId, boolean acknowledged) {}
 
     /** An id that no schema has. */
     private static final long NO_SCHEMA = -1;
@@ -109,7 +109,7 @@ public final class TaskQueue {
     }
 
     /** Discards the outcomes of tasks whose requests the client has acknowledged. */
-    public void settle(AnswerWindow answers, long answeredBelow) {
+    public void acknowledge(AnswerWindow answers, long answeredBelow) {
         for (int i = 0; i < answers.size() && answers.callAt(i) < answeredBelow; i++) {
             if (answers.answerAt(i) instanceof Answer.Started started) {
                 Open task = open.get(started.taskId());
@@ -128,7 +128,7 @@ public final class TaskQueue {
             throw new BrokenStateException("task " + id + " ended twice");
         }
         bytes -= TaskBytes.of(task.task());
-        if (!task.settled()) {
+        if (!task.acknowledged()) {
             putOutcome(id, new Outcome(answer, nowMillis));
         }
     }
@@ -189,7 +189,7 @@ public final class TaskQueue {
             Task part =
                     new Task.CreateSequences(create.owner(), create.sequences().subList(0, count));
             bytes -= TaskBytes.of(create);
-            putOpen(id, new Open(part, whole.userId(), whole.settled()));
+            putOpen(id, new Open(part, whole.userId(), whole.acknowledged()));
         }
     }
 

@@ -35,7 +35,7 @@ final class TaskQueueCodec {
                             out.writeUnsigned(id);
                             TaskCodec.write(out, task.task());
                             out.writeUnsigned(task.userId());
-                            out.writeBoolean(task.settled());
+                            out.writeBoolean(task.acknowledged());
                         });
         TaskInfo current = tasks.current();
         if (current != null) {
@@ -67,8 +67,8 @@ final class TaskQueueCodec {
             long id = readId(in, before, tasks.lastId());
             Task task = TaskCodec.read(in);
             long userId = in.readUpTo(Privileges.USER_ID_MAX, "user id");
-            boolean settled = in.readBoolean("task is settled");
-            tasks.putOpen(id, new TaskQueue.Open(task, userId, settled));
+            boolean acknowledged = in.readBoolean("task is acknowledged");
+            tasks.putOpen(id, new TaskQueue.Open(task, userId, acknowledged));
             before = id;
         }
         if (open > 0) {

@@ -7,7 +7,7 @@ import io.nextval.sql.error.SqlState;
 
 /** The refusals for clients that exceed a capacity, or retry an acknowledged call. */
 public final class ClientRefusals {
-    public static final Answer SETTLED =
+    public static final Answer ACKNOWLEDGED =
             Refusals.rejected(
                     SqlState.REQUEST_ALREADY_ACKNOWLEDGED,
                     "ticket already settled",

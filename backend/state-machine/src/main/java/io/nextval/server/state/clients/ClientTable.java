@@ -101,7 +101,7 @@ public final class ClientTable {
     }
 
     /** Forgets the answers to all calls below; a lower number than before changes nothing. */
-    public void settle(ClientRecord client, long answeredBelow) {
+    public void acknowledge(ClientRecord client, long answeredBelow) {
         if (answeredBelow > client.answeredBelow) {
             client.answeredBelow = answeredBelow;
             long before = client.answers.bytes();

@@ -66,7 +66,7 @@ public final class ClientTableCodec {
         UserShare share = clients.share(SecretNumber.userOf(clientId));
         ClientRecord client = new ClientRecord(registration, clientId, share, lastSeen);
         client.answeredBelow = in.readUpTo(Long.MAX_VALUE, "answered below");
-        in.require(client.answeredBelow >= 1, what + " settled calls below 1,");
+        in.require(client.answeredBelow >= 1, what + " acknowledged calls below 1,");
         client.refusedUpTo = in.readUpTo(Long.MAX_VALUE, "refused up to");
         in.require(clients.add(client), what + " has the number or the id of another,");
         readAnswers(client);
@@ -87,7 +87,7 @@ public final class ClientTableCodec {
                                 + call
                                 + " of client "
                                 + client.registration
-                                + " is settled or out of order");
+                                + " is acknowledged or out of order");
             }
             clients.record(client, call, AnswerCodec.read(in));
             before = call;

@@ -45,7 +45,7 @@ public record Counter(
     }
 
     /** Whether the counter has passed a number. */
-    public boolean isBehind(long number, long increment) {
+    public boolean hasPassed(long number, long increment) {
         return Positions.hasPassed(lastValue, isCalled, increment, number);
     }
 

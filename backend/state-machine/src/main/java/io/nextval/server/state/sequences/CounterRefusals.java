@@ -112,7 +112,7 @@ public final class CounterRefusals {
         boolean ambiguous =
                 selection != null
                         && counter.keyCount() > 0
-                        && (value == counter.lastValue() || counter.isBehind(value))
+                        && (value == counter.lastValue() || counter.hasPassed(value))
                         && selection
                                 .counters()
                                 .any(

@@ -242,7 +242,7 @@ public final class Damage {
         if (violation == null) {
             return null;
         }
-        if (violation.rule() == Rule.WITHIN_BOUNDS || !sequence.isBehind(violation.reached())) {
+        if (violation.rule() == Rule.WITHIN_BOUNDS || !sequence.hasPassed(violation.reached())) {
             sequence.set(violation.reached(), true);
         }
         Accounts accounts = sequence.accounts();

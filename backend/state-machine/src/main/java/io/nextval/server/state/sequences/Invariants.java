@@ -60,11 +60,11 @@ public final class Invariants {
     public static boolean hasPassedKey(Sequence sequence, long tag, long number) {
         Counters counters = sequence.counters();
         if (counters == null) {
-            return sequence.isBehind(number);
+            return sequence.hasPassed(number);
         }
         SequenceDefinition definition = sequence.definition();
         long key = CounterKeys.keyOfTag(tag, definition.numbering());
-        return counters.any(key, counter -> counter.isBehind(number, definition.increment()))
+        return counters.any(key, counter -> counter.hasPassed(number, definition.increment()))
                 || counters.isClosed(CounterKeys.day(key), definition.numbering());
     }
 

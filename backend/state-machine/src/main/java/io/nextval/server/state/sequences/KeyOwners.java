@@ -78,7 +78,7 @@ public final class KeyOwners implements Keys.Owners {
                 .forget(
                         sequence.keyHistory(),
                         (tag, number) ->
-                                !sequence.isBehind(number)
+                                !sequence.hasPassed(number)
                                         && (counter == null
                                                 || CounterKeys.keyOfTag(tag, numbering)
                                                         == counter.key()));

@@ -359,7 +359,7 @@ public final class Sequence implements Cloneable {
     }
 
     /** Whether the sequence has passed a number, so that no draw issues it; true with CYCLE. */
-    public boolean isBehind(long number) {
+    public boolean hasPassed(long number) {
         return definition.cycle() || Positions.hasPassed(lastValue, isCalled, increment, number);
     }
 

@@ -21,7 +21,7 @@ public final class CounterPositions {
     }
 
     /** Whether a counter at the first position would issue a value that the second has passed. */
-    public static boolean isBehind(
+    public static boolean hasNotReached(
             AdvanceCounters.Position one, AdvanceCounters.Position other, long increment) {
         return Positions.isForward(
                 one.value(), one.called(), other.value(), other.called(), increment);

@@ -1,6 +1,6 @@
 package io.nextval.server.cli.documents.source;
 
-import io.nextval.server.cli.documents.cells.States;
+import io.nextval.server.cli.documents.cells.ExportStates;
 
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +20,7 @@ public record DocumentColumns(
         @Nullable String date,
         @Nullable String state,
         @Nullable String reason,
-        States states,
+        ExportStates states,
         boolean verbatim,
         boolean lineItems,
         String zone) {
@@ -32,7 +32,7 @@ public record DocumentColumns(
             @Nullable String date,
             @Nullable String state,
             @Nullable String reason,
-            States states,
+            ExportStates states,
             boolean verbatim,
             boolean lineItems) {
         this(key, number, code, series, date, state, reason, states, verbatim, lineItems, "");
@@ -45,10 +45,10 @@ public record DocumentColumns(
 
     public static final DocumentColumns USUAL =
             new DocumentColumns(
-                    null, null, null, null, null, null, null, States.USUAL, false, false);
+                    null, null, null, null, null, null, null, ExportStates.USUAL, false, false);
 
     /** The options for exports do not apply to a described table, and its cells are exact. */
     static final DocumentColumns OF_TABLE =
             new DocumentColumns(
-                    null, null, null, null, null, null, null, States.USUAL, true, false);
+                    null, null, null, null, null, null, null, ExportStates.USUAL, true, false);
 }

@@ -7,7 +7,7 @@ import io.nextval.server.cli.documents.cells.BadCell;
 import io.nextval.server.cli.documents.cells.Dates;
 import io.nextval.server.cli.documents.cells.Padding;
 import io.nextval.server.cli.documents.cells.Spelling;
-import io.nextval.server.cli.documents.cells.States;
+import io.nextval.server.cli.documents.cells.ExportStates;
 import io.nextval.server.cli.spill.Codec;
 import io.nextval.server.cli.spill.SpillFile;
 import io.nextval.server.config.StartupException;
@@ -149,7 +149,7 @@ public final class SourceRows implements Closeable {
                             + "; --date-column names another one");
         }
         for (int i = 0; found.state < 0 && definition.accounts() && i < names.size(); i++) {
-            Predicate<String> test = States.voidTest(names.get(i));
+            Predicate<String> test = ExportStates.voidTest(names.get(i));
             if (test != null) {
                 unmappedStates.put(i, test);
             }

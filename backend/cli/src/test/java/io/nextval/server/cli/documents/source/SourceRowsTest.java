@@ -8,7 +8,7 @@ import io.nextval.server.cli.documents.KnownNames;
 import io.nextval.server.cli.documents.NumberedDocument;
 import io.nextval.server.cli.documents.Purpose;
 import io.nextval.server.cli.documents.cells.BadCell;
-import io.nextval.server.cli.documents.cells.States;
+import io.nextval.server.cli.documents.cells.ExportStates;
 import io.nextval.server.config.StartupException;
 import io.nextval.sql.Parser;
 import io.nextval.sql.model.Days;
@@ -256,7 +256,7 @@ final class SourceRowsTest {
                         null,
                         null,
                         null,
-                        States.USUAL,
+                        ExportStates.USUAL,
                         false,
                         false);
 

@@ -55,9 +55,9 @@ public final class ClusterStatements {
                     "ADD HOST is not needed, because the nodes do not use TLS between them");
 
     /** Nodes with much to do may need several elections until a group has a leader again. */
-    private static final long SETTLING_NANOS_MAX = TimeUnit.SECONDS.toNanos(20);
+    private static final long STABLE_WAIT_NANOS_MAX = TimeUnit.SECONDS.toNanos(20);
 
-    private static final long SETTLING_MILLIS = 50;
+    private static final long STABLE_POLL_MILLIS = 50;
 
     private final ClusterView view;
     private final GroupStatements groupStatements;
@@ -94,7 +94,7 @@ public final class ClusterStatements {
             return groupStatements.outcome(set, ticket, planned);
         } else if (statement instanceof RemoveNode remove) {
             return new Outcome.Later(
-                    settled(System.nanoTime() + SETTLING_NANOS_MAX)
+                    whenStable(System.nanoTime() + STABLE_WAIT_NANOS_MAX)
                             .thenApply(now -> removal(remove.node(), now, ticket, planned)));
         }
         if (statement instanceof AddHost add) {
@@ -130,17 +130,17 @@ public final class ClusterStatements {
      * the deadline. Completes empty at once if this node does not lead the catalog, because only
      * that leader knows which nodes respond.
      */
-    private CompletableFuture<Optional<NodeRemovalPlan.Cluster>> settled(long endNanos) {
+    private CompletableFuture<Optional<NodeRemovalPlan.Cluster>> whenStable(long endNanos) {
         Optional<NodeRemovalPlan.Cluster> now = cluster();
-        boolean settled =
-                now.isEmpty() || now.get().groups().stream().allMatch(g -> g.peers().settled());
-        if (settled || System.nanoTime() - endNanos > 0) {
+        boolean stable =
+                now.isEmpty() || now.get().groups().stream().allMatch(g -> g.peers().stable());
+        if (stable || System.nanoTime() - endNanos > 0) {
             return CompletableFuture.completedFuture(now);
         }
         Executor later =
                 CompletableFuture.delayedExecutor(
-                        SETTLING_MILLIS, TimeUnit.MILLISECONDS, Runnable::run);
-        return CompletableFuture.runAsync(() -> {}, later).thenCompose(pause -> settled(endNanos));
+                        STABLE_POLL_MILLIS, TimeUnit.MILLISECONDS, Runnable::run);
+        return CompletableFuture.runAsync(() -> {}, later).thenCompose(pause -> whenStable(endNanos));
     }
 
     private Optional<NodeRemovalPlan.Cluster> cluster() {
@@ -207,7 +207,7 @@ public final class ClusterStatements {
         }
         String node = ((RemoveNode) explain.statement()).node();
         return new Outcome.Later(
-                settled(System.nanoTime() + SETTLING_NANOS_MAX)
+                whenStable(System.nanoTime() + STABLE_WAIT_NANOS_MAX)
                         .thenApply(now -> new Outcome.Answered(explained(node, now))));
     }
 

@@ -135,7 +135,7 @@ final class AccountRestore {
                             + ", which is in another period");
         } else if (entry.kind() == Kind.MARGIN) {
             planMargin(entry);
-        } else if (!sequence.isBehind(entry.last())
+        } else if (!sequence.hasPassed(entry.last())
                 && !canFollow(entry)
                 && (entry.kind() == Kind.STORED || !checkOnly)) {
             conflicts.add("number " + entry.last() + " has been neither issued nor skipped");
@@ -191,7 +191,7 @@ final class AccountRestore {
                 entry.summary() != null
                         && sequence.selection() == null
                         && sequence.definition().loading()
-                        && sequence.isBehind(entry.number());
+                        && sequence.hasPassed(entry.number());
         return (positionFollows || grew)
                 && number >= sequence.definition().minValue()
                 && number <= sequence.definition().maxValue();
@@ -415,7 +415,7 @@ final class AccountRestore {
             accounts.restoreForgotten(forgotten);
         }
         Long last = accounts.last();
-        if ((positionFollows || !summaries.isEmpty()) && last != null && !sequence.isBehind(last)) {
+        if ((positionFollows || !summaries.isEmpty()) && last != null && !sequence.hasPassed(last)) {
             sequence.set(last, true);
         }
         newKeys.forEach(

@@ -224,7 +224,7 @@ public final class CounterCommands {
                             to.called(),
                             increment)
                     || (Damage.of(sequence, stored.key()) != null
-                            && !stored.isBehind(to.value(), increment));
+                            && !stored.hasPassed(to.value(), increment));
         }
         // Release 0.2.0 compared only the next values, and so could put the last value back.
         return Positions.next(to.value(), to.called(), increment)

@@ -111,7 +111,7 @@ public final class PositionCommands {
         if (counter == null && !table.keyOwners().surviveMoves(sequence)) {
             keys = sequence.keyCount();
             table.keyOwners().end(sequence);
-        } else if (!sequence.isBehind(before)
+        } else if (!sequence.hasPassed(before)
                 && (counter == null ? table.damage().enforced() : counter.counter() != null)) {
             keys = table.keyOwners().forgetAhead(sequence);
         }

@@ -417,7 +417,7 @@ public final class SequenceCommands {
         return !after.definition().cycle()
                 && (before.definition().cycle()
                         || before.definition().increment() < 0 != after.definition().increment() < 0
-                        || !(after.isBehind(before.lastValue())
+                        || !(after.hasPassed(before.lastValue())
                                 || (after.lastValue() == before.lastValue()
                                         && !before.isCalled())));
     }

@@ -100,12 +100,12 @@ public final class CounterReads implements CounterReader {
         if (number < definition.minValue() || number > definition.maxValue()) {
             return false;
         } else if (sequence.counters() == null) {
-            return sequence.isBehind(number);
+            return sequence.hasPassed(number);
         }
         Counter counter =
                 Selection.of(sequence, new CounterChoice(reading.series(), reading.day()))
                         .counter();
-        return counter == null || counter.isBehind(number, definition.increment());
+        return counter == null || counter.hasPassed(number, definition.increment());
     }
 
     private static Answer preview(Sequence sequence) {

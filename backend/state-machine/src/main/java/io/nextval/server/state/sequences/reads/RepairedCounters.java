@@ -60,7 +60,7 @@ record RepairedCounters(SequenceInfo sequence, Counters counters) implements Cou
         if (accounts != null && !accounts.isOrdered()) {
             accounts = OrderedAccounts.of(accounts, new AccountBook()).accounts();
         }
-        boolean stays = counter.isBehind(violation.reached(), sequence.definition().increment());
+        boolean stays = counter.hasPassed(violation.reached(), sequence.definition().increment());
         return new Counter(
                 counter.key(),
                 counter.series(),

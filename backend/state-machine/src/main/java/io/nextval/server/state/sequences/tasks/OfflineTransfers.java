@@ -65,7 +65,7 @@ public final class OfflineTransfers {
     }
 
     /** Declares that no transfer is half done, once the states of all groups agree. */
-    public void settle() {
+    public void markComplete() {
         table.transfers().setKnown();
         table.transfers().resetBalance();
     }

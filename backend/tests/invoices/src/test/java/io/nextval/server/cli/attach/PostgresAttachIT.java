@@ -215,7 +215,7 @@ final class PostgresAttachIT extends AbstractFindingsIT {
                                 (url, user, file) ->
                                         new SourceDatabase(url, null, null, List.of()));
         try (Session session = Session.open(table.database())) {
-            SqlTable rows = Subject.rows(session, table);
+            SqlTable rows = TargetTable.rows(session, table);
             assertThat(new Triggers(rows.database(), rows.description()).read().hasOthers())
                     .isFalse();
         }

@@ -143,7 +143,7 @@ final class GrowingCluster implements AutoCloseable {
                             GroupReplica replica = leader(group).replicas().get(group);
                             assertThat(replica.members()).isEqualTo(members);
                             assertThat(replica.learners()).isEqualTo(learners);
-                            assertThat(replica.peers().settled()).isTrue();
+                            assertThat(replica.peers().stable()).isTrue();
                         });
     }
 

@@ -137,7 +137,7 @@ class InterruptedChangeIT {
             GroupReplica first = nodes.group(roles.leader());
             others.forEach(nodes::refuseEntries);
             JointChange.begin(first, first.peers().without(roles.fourth())); // as up to 0.3.0
-            assertThat(first.peers().settled()).isFalse();
+            assertThat(first.peers().stable()).isFalse();
             others.forEach(nodes::stop);
             await("the end of the term").atMost(LocalGroup.LIMIT).until(() -> !first.leading());
 

@@ -96,7 +96,7 @@ final class LocalCluster implements AutoCloseable {
     private void step(Running node) {
         Layout target = layout;
         GroupPeers now = node.replica().peers();
-        if (!node.replica().leading() || !now.settled()) {
+        if (!node.replica().leading() || !now.stable()) {
             return;
         }
         try {
@@ -200,7 +200,7 @@ final class LocalCluster implements AutoCloseable {
         GroupPeers now = leader().map(node -> node.replica().peers()).orElse(null);
         List<String> wanted = layout.wanted();
         return now != null
-                && now.settled()
+                && now.stable()
                 && now.voters().size() + now.learners().size() == layout.nodes().size()
                 && layout.nodes().stream().allMatch(now::has)
                 && (wanted.size() < 3 || Set.copyOf(now.voters()).equals(Set.copyOf(wanted)))

@@ -18,9 +18,9 @@ import java.util.regex.Pattern;
  *
  * @param mapped by the export's word in lower case
  */
-public record States(Map<String, Account.State> mapped) {
+public record ExportStates(Map<String, Account.State> mapped) {
 
-    public static final States USUAL = new States(Map.of());
+    public static final ExportStates USUAL = new ExportStates(Map.of());
 
     private static final Map<String, Account.State> OWN =
             Map.of(
@@ -40,7 +40,7 @@ public record States(Map<String, Account.State> mapped) {
     private static final Pattern YES = Pattern.compile("(?i)t|true|y|yes|1|x|ja|wahr|oui|vrai");
 
     /** Reads the values of {@code --states}. */
-    public static States parse(List<String> pairs) {
+    public static ExportStates parse(List<String> pairs) {
         Map<String, Account.State> mapped = new HashMap<>();
         for (String pair : pairs) {
             int at = pair.lastIndexOf('=');
@@ -56,7 +56,7 @@ public record States(Map<String, Account.State> mapped) {
                                 + " for --states; map each state once to settled, open or void, as in --states Paid=settled,Voided=void. The option applies to all sequences, and takes no SEQUENCE=");
             }
         }
-        return new States(Map.copyOf(mapped));
+        return new ExportStates(Map.copyOf(mapped));
     }
 
     private static String word(String cell) {

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
  * How names are written in SQL: which need quotes. The driver has no grammar, so it has its own
  * list of the words that the server's grammar reserves; a test holds the two equal.
  */
-public final class Names {
+public final class NameQuoting {
     private static final Pattern PLAIN = Pattern.compile("[a-z_][a-z0-9_$]{0,62}");
 
     /** Reserved here and in SQL:2003. */
@@ -59,7 +59,7 @@ public final class Names {
                     sequences settings setval show
                     """);
 
-    private Names() {}
+    private NameQuoting() {}
 
     /** Whether the name means the same with quotes and without. */
     public static boolean isSimple(String name) {

@@ -14,13 +14,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Converts the tree's identifiers to folded and validated names, with at most a schema. */
-public final class Names {
+public final class NameReader {
     private static final String DOTS =
             "write schema.name; put a name that contains dots in double quotes";
 
     private final SourceText source;
 
-    public Names(SourceText source) {
+    public NameReader(SourceText source) {
         this.source = source;
     }
 

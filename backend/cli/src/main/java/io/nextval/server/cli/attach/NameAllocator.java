@@ -13,15 +13,15 @@ import java.util.UUID;
  * Names the indexes and triggers that the command creates. A name ends with the object's role and a
  * digest, by which a later run recognizes it, even after the table was renamed. One thread.
  */
-final class Names {
+final class NameAllocator {
     private static final int TABLE_CHARS_MAX = 20;
     private static final int DIGEST_CHARS = 6;
 
     private final Set<String> taken = new HashSet<>();
 
-    Names(Subject subject) throws SQLException {
-        subject.session()
-                .rows(subject.dialect().takenNames(subject.catalog().relation()))
+    NameAllocator(TargetTable target) throws SQLException {
+        target.session()
+                .rows(target.dialect().takenNames(target.catalog().relation()))
                 .forEach(row -> taken.add(row.get(0)));
     }
 

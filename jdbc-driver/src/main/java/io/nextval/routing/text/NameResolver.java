@@ -7,13 +7,13 @@ import org.jspecify.annotations.Nullable;
 import java.sql.SQLException;
 
 /** Resolves the sequence names of one statement. */
-public final class Names {
+public final class NameResolver {
     private final Vendor vendor;
     private final ListedNames listed;
     private final Tables tables;
     private boolean asked;
 
-    Names(Vendor vendor, ListedNames listed, Tables tables) {
+    NameResolver(Vendor vendor, ListedNames listed, Tables tables) {
         this.vendor = vendor;
         this.listed = listed;
         this.tables = tables;

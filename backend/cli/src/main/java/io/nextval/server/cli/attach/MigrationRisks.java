@@ -13,8 +13,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reads from the catalog why the migration would fail, or harm its surroundings. One thread. */
-record Surroundings(
-        Subject subject, Migration migration, Request.Accepted accepted, Findings findings) {
+record MigrationRisks(
+        TargetTable target, Migration migration, Request.Accepted accepted, Findings findings) {
     private static final String UNGUARDED_CHILDREN =
             """
             SELECT CAST(CAST(c.oid AS regclass) AS text) FROM pg_inherits JOIN pg_class c ON c.oid = inhrelid \
@@ -48,46 +48,46 @@ record Surroundings(
                                 .formatted(step.purpose().replaceFirst("\\.$", "")));
             }
         }
-        if (subject.dialect() instanceof MySqlDialect mySql) {
+        if (target.dialect() instanceof MySqlDialect mySql) {
             checkMySql(mySql);
             return;
-        } else if (subject.dialect() instanceof PostgresDialect) {
+        } else if (target.dialect() instanceof PostgresDialect) {
             checkChildren();
             checkPublications();
         }
-        if (!subject.hasKeyColumn()) {
+        if (!target.hasKeyColumn()) {
             findings.notes.add(
                     "the table gets a further column. Check the application for statements that rely on the number of its columns, such as INSERT INTO archive SELECT *"
-                            + (subject.dialect() instanceof PostgresDialect
+                            + (target.dialect() instanceof PostgresDialect
                                     ? ", and for functions that list the columns of its row type"
                                     : ""));
         }
     }
 
     private boolean canBuild(IndexDefinition index) throws SQLException {
-        if (index.parts().equals(List.of(subject.keySql()))) {
+        if (index.parts().equals(List.of(target.keySql()))) {
             return true;
-        } else if (subject.dialect() instanceof MySqlDialect) {
+        } else if (target.dialect() instanceof MySqlDialect) {
             String sql = String.join(" ", index.parts()) + ' ' + index.predicate();
             return index.isPlain()
                     || !(VOLATILE.matcher(sql.replaceAll("'[^']*+'", "")).find()
-                            || subject.definition().contains("\n/*!50100 PARTITION BY"));
+                            || target.definition().contains("\n/*!50100 PARTITION BY"));
         }
         try {
-            if (subject.dialect() instanceof PostgresDialect) {
+            if (target.dialect() instanceof PostgresDialect) {
                 StringJoiner parts = new StringJoiner(") IS NULL AND (", "(", ") IS NULL");
                 index.parts()
                         .forEach(part -> parts.add(part.replaceFirst("(?i)\\s+(asc|desc)$", "")));
-                return subject.catalog().leaves().isEmpty()
+                return target.catalog().leaves().isEmpty()
                         || !isImmutable("CAST(ctid AS text) IS NULL")
                         || (isImmutable(parts.toString()) && isImmutable(index.predicate()));
             }
             // The copy belongs to the connection, and has the name that a condition may contain.
             String copy =
                     "CREATE TABLE temp.%s AS SELECT * FROM %s WHERE 1 = 0"
-                            .formatted(subject.alias(), subject.table());
-            String trial = index.create("temp.nextval_trial", subject.alias());
-            return !subject.readOnly(List.of(copy, trial), "SELECT 1").isEmpty();
+                            .formatted(target.alias(), target.table());
+            String trial = index.create("temp.nextval_trial", target.alias());
+            return !target.readOnly(List.of(copy, trial), "SELECT 1").isEmpty();
         } catch (SQLException e) {
             if (Database.isOfServer(e)) {
                 throw e;
@@ -102,36 +102,36 @@ record Surroundings(
      * that only speaks PostgreSQL's protocol may see through none.
      */
     private boolean isImmutable(String condition) throws SQLException {
-        Relation leaf = subject.catalog().leaves().get(0);
+        Relation leaf = target.catalog().leaves().get(0);
         String value = "CASE WHEN " + condition + " THEN 1 END";
-        String plan = "EXPLAIN SELECT 1 FROM ONLY " + subject.sql(leaf) + " AS " + subject.alias();
+        String plan = "EXPLAIN SELECT 1 FROM ONLY " + target.sql(leaf) + " AS " + target.alias();
         plan += " WHERE " + value + " IS NULL AND " + value + " IS NOT NULL";
-        if (subject.catalog().isPartitioned() && !subject.session().accepts(plan)) {
+        if (target.catalog().isPartitioned() && !target.session().accepts(plan)) {
             return true; // the user may read only the parent
         }
         List<List<String>> lines =
-                subject.readOnly(List.of("SET LOCAL constraint_exclusion = on"), plan);
+                target.readOnly(List.of("SET LOCAL constraint_exclusion = on"), plan);
         return lines.toString().contains("One-Time Filter: false");
     }
 
     private void checkChildren() throws SQLException {
-        Dialect dialect = subject.dialect();
+        Dialect dialect = target.dialect();
         String children =
                 list(
                         UNGUARDED_CHILDREN.formatted(
-                                dialect.literal(subject.table()),
-                                dialect.literal(subject.newGuard().mark(Guard.Role.GUARD))));
+                                dialect.literal(target.table()),
+                                dialect.literal(target.newGuard().mark(Guard.Role.GUARD))));
         if (!children.isEmpty()) {
             findings.harms.add(
                     "tables that inherit from %s would get no guard and no index: %s. Attach each of them first, to the same sequence"
-                            .formatted(subject.table(), children));
+                            .formatted(target.table(), children));
         }
     }
 
     private void checkPublications() throws SQLException {
         String publications =
-                list(PUBLICATIONS.formatted(subject.dialect().literal(subject.table())));
-        if (subject.hasKeyColumn() || publications.isEmpty()) {
+                list(PUBLICATIONS.formatted(target.dialect().literal(target.table())));
+        if (target.hasKeyColumn() || publications.isEmpty()) {
             return;
         }
         String slots = list(SLOTS);
@@ -148,16 +148,16 @@ record Surroundings(
     }
 
     private void checkMySql(MySqlDialect dialect) throws SQLException {
-        for (Field field : dialect.updatedColumns(subject)) {
-            if (subject.counterFields().contains(field)) {
+        for (Field field : dialect.updatedColumns(target)) {
+            if (target.counterFields().contains(field)) {
                 findings.harms.add(
                         "the column %s has ON UPDATE CURRENT_TIMESTAMP, so every UPDATE would redate a document. Remove that attribute, or describe another column"
                                 .formatted(field.name()));
             }
         }
-        Session session = subject.session();
+        Session session = target.session();
         if (session.holds("@@log_bin AND @@global.binlog_format = 'STATEMENT'")) {
-            (subject.guard() == null ? findings.harms : findings.doubts)
+            (target.guard() == null ? findings.harms : findings.doubts)
                     .add(
                             "with binlog_format = STATEMENT, a replica would compute other keys for the rows. Set binlog_format to ROW or MIXED");
         }
@@ -182,18 +182,18 @@ record Surroundings(
     }
 
     private boolean isOnline() throws SQLException {
-        String definition = subject.definition();
+        String definition = target.definition();
         boolean refusesColumn =
                 definition.contains("\n  FULLTEXT KEY ")
                         || (definition.contains(" WITH SYSTEM VERSIONING")
-                                && subject.session()
+                                && target.session()
                                         .holds("@@system_versioning_alter_history = 'ERROR'"));
         return !Pattern.compile("\n\\).* ENGINE=(?!InnoDB)").matcher(definition).find()
-                && (subject.hasKeyColumn() || !refusesColumn);
+                && (target.hasKeyColumn() || !refusesColumn);
     }
 
     private String list(String query) throws SQLException {
-        return subject.session().values(query).stream()
+        return target.session().values(query).stream()
                 .map(Object::toString)
                 .collect(Collectors.joining(", "));
     }

@@ -42,7 +42,7 @@ import java.util.stream.Stream;
  * @param keySql the key column, as SQL
  * @param key the key column as it is, or as it will be added
  */
-record Subject(
+record TargetTable(
         Session session,
         InvoiceTable described,
         Dialect dialect,
@@ -67,7 +67,7 @@ record Subject(
      *
      * @throws StartupException if the table cannot be attached
      */
-    static Subject inspect(Session session, InvoiceTable described) throws SQLException {
+    static TargetTable inspect(Session session, InvoiceTable described) throws SQLException {
         JdbcColumns columns = described.columns();
         TableFileText.check(described);
         String product = session.connection().getMetaData().getDatabaseProductName();
@@ -129,8 +129,8 @@ record Subject(
                     "the column %s (%s) cannot store a UUID. Name another key-column, or leave it out"
                             .formatted(keySql, key.type()));
         }
-        Subject subject =
-                new Subject(
+        TargetTable target =
+                new TargetTable(
                         session,
                         described,
                         dialect,
@@ -141,8 +141,8 @@ record Subject(
                         triggers.otherScopes(),
                         keySql,
                         key);
-        subject.checkExpressions();
-        return subject;
+        target.checkExpressions();
+        return target;
     }
 
     /** Removes the cast and the quotes that a catalog puts around a default. */
@@ -209,7 +209,7 @@ record Subject(
     boolean conditionsArePlain() {
         return Stream.of(columns().series(), columns().date(), isFinal())
                 .filter(Objects::nonNull)
-                .allMatch(Subject::isPlain);
+                .allMatch(TargetTable::isPlain);
     }
 
     JdbcColumns columns() {

@@ -12,32 +12,32 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Groups the rows by their state, to show which of them {@code when} selects. */
-final class States {
+final class StateReport {
     private static final int VALUES_MAX = 20;
     private static final int LINES_MAX = 50;
     private static final Pattern USUAL = Pattern.compile("(?i)(.*_)?(status|state|statut)");
     private static final Pattern ABANDONED =
             Pattern.compile("(?i)cancel|void|draft|delet|abandon|reject|discard");
 
-    private States() {}
+    private StateReport() {}
 
     /** Returns a line for each state. A due state whose name suggests a mistake is a finding. */
-    static List<String> of(Subject subject, boolean isAccepted, Findings findings)
+    static List<String> of(TargetTable target, boolean isAccepted, Findings findings)
             throws SQLException {
-        String rows = " FROM " + subject.table() + " WHERE " + subject.description().lacksNumber();
-        rows += " AND (" + subject.columns().where() + ")";
+        String rows = " FROM " + target.table() + " WHERE " + target.description().lacksNumber();
+        rows += " AND (" + target.columns().where() + ")";
         Set<Field> fields =
-                new LinkedHashSet<>(subject.catalog().mentioned(subject.columns().when()));
-        subject.catalog().fields().stream()
+                new LinkedHashSet<>(target.catalog().mentioned(target.columns().when()));
+        target.catalog().fields().stream()
                 .filter(field -> USUAL.matcher(field.name()).matches())
                 .forEach(fields::add);
         List<Field> shown = List.copyOf(fields);
         List<String> groups = new ArrayList<>();
-        groups.add("CASE WHEN " + subject.columns().when() + " THEN 0 ELSE 1 END");
+        groups.add("CASE WHEN " + target.columns().when() + " THEN 0 ELSE 1 END");
         for (Field field : shown) {
-            String column = subject.dialect().quoted(field.name());
+            String column = target.dialect().quoted(field.name());
             groups.add(
-                    hasFewValues(subject, field, rows)
+                    hasFewValues(target, field, rows)
                             ? column
                             : "CASE WHEN " + column + " IS NULL THEN 'NULL' ELSE 'not NULL' END");
         }
@@ -47,7 +47,7 @@ final class States {
                         .collect(Collectors.joining(", "));
         String sql = "SELECT " + String.join(", ", groups) + ", count(*)" + rows;
         sql += " GROUP BY " + positions + " ORDER BY " + positions + " LIMIT " + (LINES_MAX + 1);
-        List<List<String>> states = subject.session().rows(sql);
+        List<List<String>> states = target.session().rows(sql);
         List<String> lines = new ArrayList<>();
         for (List<String> state : states.subList(0, Math.min(states.size(), LINES_MAX))) {
             boolean isDue = state.get(0).equals("0");
@@ -81,21 +81,21 @@ final class States {
      * Returns a fault for each state of numbered rows that {@code when} leaves out. A condition on
      * anything but a status is not checked, because it may leave out old rows on purpose.
      */
-    static List<String> leftOut(Subject subject) throws SQLException {
-        String when = subject.columns().when();
+    static List<String> leftOut(TargetTable target) throws SQLException {
+        String when = target.columns().when();
         List<String> names =
-                subject.catalog().mentioned(when).stream().map(Field::name).distinct().toList();
+                target.catalog().mentioned(when).stream().map(Field::name).distinct().toList();
         if (names.size() != 1 || !USUAL.matcher(names.get(0)).matches()) {
             return List.of();
         }
         String query =
                 "SELECT %s, count(*)%s AND CASE WHEN %s THEN 0 ELSE 1 END = 1 GROUP BY 1 ORDER BY 1 LIMIT "
                         .formatted(
-                                subject.dialect().quoted(names.get(0)),
-                                subject.numberedRows(),
+                                target.dialect().quoted(names.get(0)),
+                                target.numberedRows(),
                                 when);
         List<String> faults = new ArrayList<>();
-        for (List<String> row : subject.session().rows(query + VALUES_MAX)) {
+        for (List<String> row : target.session().rows(query + VALUES_MAX)) {
             String state = row.get(0).isEmpty() ? "empty" : row.get(0);
             faults.add(
                     "numbered rows whose %s is %s do not meet the condition (when): %s. A row that reaches this state before it has its number never gets one. Write a condition that stays true in all later states, such as finalized_at IS NOT NULL"
@@ -104,10 +104,10 @@ final class States {
         return faults;
     }
 
-    private static boolean hasFewValues(Subject subject, Field field, String rows)
+    private static boolean hasFewValues(TargetTable target, Field field, String rows)
             throws SQLException {
-        String sql = "SELECT DISTINCT " + subject.dialect().quoted(field.name()) + rows + " LIMIT ";
+        String sql = "SELECT DISTINCT " + target.dialect().quoted(field.name()) + rows + " LIMIT ";
         return !field.type().matches("(date|time|json|xml|bytea|.*blob).*")
-                && subject.session().rows(sql + (VALUES_MAX + 1)).size() <= VALUES_MAX;
+                && target.session().rows(sql + (VALUES_MAX + 1)).size() <= VALUES_MAX;
     }
 }
