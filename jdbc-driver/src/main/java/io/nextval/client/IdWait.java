@@ -11,13 +11,14 @@ import java.util.function.IntSupplier;
 import java.util.logging.Logger;
 
 /**
- * A thread's wait for an id, during which it probably holds a connection of the application's pool.
- * It belongs to that thread.
+ * Tracks one thread while it waits for an id. The thread probably holds a connection of the
+ * application's pool, so during an outage the JVM's {@link WaitLimit} lets only a few threads wait.
+ * Each wait is stored in a thread-local.
  *
  * <p>The wait covers all calls that the id needs. It begins when the first of their {@linkplain
  * Deadline#ofCaller deadlines} is about to block, so the time before that, such as a wait for the
- * application's pool, does not count. All timeouts count from that moment. If the JVM's {@link
- * WaitLimit} refuses the wait, its deadline is cancelled.
+ * application's pool, does not count. All timeouts count from that moment. If the limit refuses the
+ * wait, its deadline is cancelled.
  */
 public final class IdWait implements WaitLimit.Waiter {
     private static final String REFUSAL =
@@ -34,7 +35,8 @@ public final class IdWait implements WaitLimit.Waiter {
     private static boolean warned;
 
     /**
-     * Spares draws the thread-local. A thread with a wait has set it, so it need not be volatile.
+     * Whether any thread has had a wait; until then, draws skip the thread-local. It need not be
+     * volatile, because a thread with a wait has set it itself.
      */
     private static boolean used;
 
@@ -69,7 +71,10 @@ public final class IdWait implements WaitLimit.Waiter {
         return run(sequence, () -> 0, calls);
     }
 
-    /** The same for a thread that holds a lock, for which {@code queued} other threads wait. */
+    /**
+     * Runs the calls for a thread that holds a lock. The {@code queued} threads that wait for that
+     * lock count towards the limit too.
+     */
     public static <T, E extends Throwable> T run(
             Object sequence, IntSupplier queued, Calls<T, E> calls) throws E {
         if (current() != null) {
@@ -90,7 +95,10 @@ public final class IdWait implements WaitLimit.Waiter {
         }
     }
 
-    /** Fails if no further thread may queue at the lock of a thread that waits for the sequence. */
+    /**
+     * Checks the limit before this thread queues for a lock whose holder waits for the sequence,
+     * and fails if too many threads are waiting.
+     */
     public static void admit(Object sequence) throws ClientException {
         LOCK.lock();
         try {
@@ -108,8 +116,9 @@ public final class IdWait implements WaitLimit.Waiter {
     }
 
     /**
-     * Tells the current wait who has to answer its next call; the one before has answered. All
-     * sequences of a {@linkplain #group group} share its silence.
+     * Records the {@linkplain #group group} that must answer this thread's next call, which implies
+     * that the previous group has answered. If a group stops answering, all its sequences count as
+     * down.
      */
     public static void needs(@Nullable Object group) {
         IdWait wait = current();
@@ -131,7 +140,7 @@ public final class IdWait implements WaitLimit.Waiter {
         }
     }
 
-    /** Leaves the current wait to {@code failFastAfter}, which the user has set. */
+    /** Exempts the current wait from the limit, because the user has set {@code failFastAfter}. */
     public static void exempt() {
         IdWait wait = current();
         if (wait != null) {

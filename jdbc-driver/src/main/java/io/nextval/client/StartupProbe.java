@@ -49,7 +49,7 @@ public final class StartupProbe {
     }
 
     /**
-     * Tells this thread's probe, if it runs one, how to find out early that a host has rejected the
+     * If this thread runs a probe, lets the probe learn at once that a host has rejected the
      * settings. The attempt to connect reports that only after its other hosts have timed out.
      */
     public static void connecting(BooleanSupplier hasMetWrongSetting) {

@@ -14,13 +14,14 @@ import java.util.concurrent.TimeUnit;
 /**
  * Decides which threads may keep waiting for ids. It reads no clock. Not thread-safe.
  *
- * <p>All may wait until their sequence is <em>down</em>: it, its group or all groups have been
- * silent for 20 seconds. Then only the three threads that have waited longest go on.
+ * <p>Any number of threads may wait until their sequence is <em>down</em>, which means that the
+ * sequence, its group or the whole cluster has not answered for 20 seconds. Then only the three
+ * threads that have waited longest keep waiting.
  *
- * <p>A sequence that is down may be back, and a draw has to find that out. So any other thread gets
- * a trial of one second. Trials hold database connections too, so while one has just failed, only
- * two run at a time, in groups for which no other thread waits. A group that has had a trial lets
- * the others go first.
+ * <p>Only a draw can show that a sequence is available again, so each further thread may wait for
+ * one second, as a <em>trial</em>. A trial holds a database connection too. After one has failed,
+ * at most two therefore run at a time, and only in groups for which no other thread waits. The
+ * groups take turns.
  */
 final class WaitLimit<W extends WaitLimit.Waiter> {
     /** Longer than a node's restart, and shorter than HikariCP's wait for a connection. */
@@ -30,10 +31,10 @@ final class WaitLimit<W extends WaitLimit.Waiter> {
     static final long TRIAL_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final int TRIALS_MAX = 2;
 
-    /** How long a group's failed trial keeps it from the next. It lets 20 groups take turns. */
+    /** How long a group must wait after a failed trial. In this time, 20 groups can take turns. */
     private static final long TURN_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    /** The key of the silence that the answer of any group ends. */
+    /** The key for the silence of the whole cluster, which ends when any group answers. */
     private static final Object ALL = new Object();
 
     /** A thread that is blocked in a call to the cluster. */
@@ -41,7 +42,7 @@ final class WaitLimit<W extends WaitLimit.Waiter> {
         /** Identifies the sequence, by {@code equals}. */
         Object sequence();
 
-        /** Identifies who has to answer: a Raft group, or any node of a cluster. */
+        /** Identifies the Raft group that must answer, or the cluster if any node can answer. */
         Object group();
 
         long blockedNanos();
@@ -50,7 +51,7 @@ final class WaitLimit<W extends WaitLimit.Waiter> {
         int threads();
     }
 
-    /** A time without an answer. It is forgotten when no thread has waited for as long. */
+    /** A period without an answer. It is forgotten once no thread has waited for 20 seconds. */
     private static final class Silence {
         long sinceNanos;
         long waitedNanos;

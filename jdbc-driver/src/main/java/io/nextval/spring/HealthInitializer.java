@@ -121,7 +121,8 @@ public final class HealthInitializer
 
     /**
      * Actuator leaves the status DEGRADED out of the overall one. So an instance stays in service
-     * while it has ids in reserve, and only a wrong setting takes one with a wrapping URL out.
+     * while it has ids in reserve, and an instance with a wrapping URL goes out of service only for
+     * a wrong setting.
      */
     private static Object health(Class<?> health, ClusterHealth cluster, boolean wrapping)
             throws ReflectiveOperationException {

@@ -59,7 +59,8 @@ public final class IdentityLookup {
         return name -> Objects.requireNonNull(outcomes.get(name)).of(name);
     }
 
-    private void lookUp(List<SequenceRef> names, Deadline deadline, Map<SequenceRef, Identities> into) {
+    private void lookUp(
+            List<SequenceRef> names, Deadline deadline, Map<SequenceRef, Identities> into) {
         List<@Nullable RetryingCall> calls = new ArrayList<>();
         for (SequenceRef name : names) {
             RetryingCall call = call(name);

@@ -13,16 +13,16 @@ import java.util.concurrent.locks.ReentrantLock;
 /**
  * A client session with one group. It issues request ids ({@link Ticket}) to {@code
  * ExactlyOnceCall}s. At most {@link ClientLimits#OUTSTANDING_CALLS_MAX} ids are outstanding,
- * counted from the lowest unacknowledged one, which bounds the responses that the group keeps in its
- * deduplication table. Thread-safe.
+ * counted from the lowest unacknowledged one, which bounds the responses that the group keeps in
+ * its deduplication table. Thread-safe.
  *
  * <p><b>Copies of a JVM</b> share the session, and the group would answer the same request id with
  * the same number. A copy cannot know that it is one before it sends its first call. So whenever no
  * call is outstanding, the call numbers jump ahead by an amount that the clocks decide, and differ
  * between copies from then on. The first call jumps too, because a session may be copied after its
  * registration and before its first use. A copy also loses its connections, after which the session
- * issues no id until it can jump. The copy with the lower numbers is told that they are acknowledged,
- * and registers a session of its own.
+ * issues no id until it can jump. The copy with the lower numbers is told that they are
+ * acknowledged, and registers a session of its own.
  */
 public final class ClientSession {
     private static final int JUMP_BITS = 32;

@@ -255,7 +255,7 @@ public final class IdReserve {
                 run(due, Deadline.after(FAILOVER_NANOS));
             }
         } catch (ClientException e) {
-            // The log has an outage, and the thread that finds the stock empty gets any error.
+            // OutageLog has recorded it. A caller gets the error once the stock is empty.
         } finally {
             Checkpoints.endWork();
         }
@@ -376,7 +376,7 @@ public final class IdReserve {
         }
     }
 
-    /** Returns the generation to which the facts will belong. */
+    /** Notes that a read of the catalog begins, and returns the reserve's current generation. */
     long beginCatalogRead() {
         lock.lock();
         try {

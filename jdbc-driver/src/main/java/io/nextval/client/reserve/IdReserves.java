@@ -72,7 +72,7 @@ public final class IdReserves {
     }
 
     /**
-     * Returns the size of the largest increment that the reserve of an optimizer has met; 0 unless
+     * Returns the largest absolute increment with which an optimizer's reserve has drawn; 0 unless
      * that reserve can give a value without the cluster.
      */
     public static long reservedIncrement(

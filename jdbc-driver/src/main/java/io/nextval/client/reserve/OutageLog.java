@@ -11,7 +11,7 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
- * Follows the outages that the reserves of one Raft group meet, and logs each in a few lines.
+ * Tracks the outages of one Raft group as its reserves see them, and logs each in a few lines.
  * Thread-safe.
  */
 final class OutageLog {
@@ -30,7 +30,7 @@ final class OutageLog {
     /**
      * Notes that a draw, which began at {@code begunNanos}, has got no answer.
      *
-     * @param level says how long its reserve lasts
+     * @param level the text that says how long the reserve will last
      */
     synchronized void failed(long begunNanos, long now, String reason, String level) {
         if (!isFailing(begunNanos)) {
@@ -87,7 +87,7 @@ final class OutageLog {
         low.clear();
     }
 
-    /** Makes the thread's wait for an id count the draws that have failed before it. */
+    /** Tells this thread's {@link IdWait} since when draws have been failing, if they are. */
     synchronized void tellWaiter(long now) {
         if (isFailing(now)) {
             IdWait.silentSince(sinceNanos);
@@ -101,7 +101,7 @@ final class OutageLog {
         }
     }
 
-    /** A failure that no further draw has confirmed says nothing about later times. */
+    /** Whether a draw has failed recently. An older failure is no evidence of an outage. */
     private boolean isFailing(long nanos) {
         return failing && nanos - failedNanos < 2 * IdReserve.FAILOVER_NANOS;
     }

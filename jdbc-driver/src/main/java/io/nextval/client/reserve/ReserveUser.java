@@ -22,7 +22,7 @@ public final class ReserveUser {
     private final int allocation;
     private final Map<IdReserves.Key, IdReserve> joined = new ConcurrentHashMap<>();
 
-    /** These keep the reserves while a quiet pool has no connection. */
+    /** These leases keep the reserves alive while an idle pool has no connection. */
     private final Map<Client, Clients.Lease> leases = new ConcurrentHashMap<>();
 
     private volatile @Nullable IdReserve last;

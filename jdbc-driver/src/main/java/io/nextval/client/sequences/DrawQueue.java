@@ -34,8 +34,9 @@ import java.util.concurrent.locks.ReentrantLock;
  *
  * <p><b>Invariant:</b> while a caller waits, exactly one of these holds: the queue is {@code
  * submitted} to a window and its combiner, a combiner's worker has {@code sent} the request, or one
- * of its callers is the {@code drivingCaller}, which sends and retries the request on its own thread. Only that worker or that caller touches the call. A caller
- * never joins a request that may have been sent, so its value is drawn after its call began.
+ * of its callers is the {@code drivingCaller}, which sends and retries the request on its own
+ * thread. Only that worker or that caller touches the call. A caller never joins a request that may
+ * have been sent, so its value is drawn after its call began.
  */
 public final class DrawQueue implements Combiner.Call {
 

@@ -29,9 +29,10 @@ import java.util.logging.Logger;
  * Claims a generator's optimizer for the sequence that each tenant's connection reaches.
  * Thread-safe.
  *
- * <p>A claim is repeated from time to time, because a new comment erases the cluster's record. Only
- * a refusal of such a repetition stops the generator. A tenant whose sequence has a reserve starts
- * with a repetition, because that reserve's claim covers it.
+ * <p>A claim is repeated from time to time, because COMMENT ON SEQUENCE erases the cluster's record
+ * of it. A repeated claim runs in the background, and stops the generator only if the cluster
+ * refuses it. If a tenant's sequence already has a reserve, even its first claim runs in the
+ * background, because the claim for that reserve covers it.
  */
 final class GeneratorClaims {
     private static final long AGAIN_NANOS = TimeUnit.MINUTES.toNanos(10);
@@ -108,7 +109,9 @@ final class GeneratorClaims {
         return missed[0];
     }
 
-    /** Returns once the tenant may get an id. Only its first one can wait for the cluster. */
+    /**
+     * Returns once the tenant may get an id. Only a tenant's first call can wait for the cluster.
+     */
     void require(SharedSessionContractImplementor session, String tenant) throws SQLException {
         Long until = acceptedUntilNanos.get(tenant);
         long now = System.nanoTime();
@@ -127,8 +130,8 @@ final class GeneratorClaims {
 
     /**
      * Returns whether the optimizer may use a value that was drawn with this increment. After ALTER
-     * SEQUENCE has lowered it, the optimizer may overlap another, whose ids the value may already
-     * have met. This then claims again, and returns false.
+     * SEQUENCE has lowered the increment, the ids for this value may overlap those of another
+     * optimizer. This method then claims the sequence again, and returns false.
      */
     boolean accepts(SharedSessionContractImplementor session, String tenant, long increment)
             throws SQLException {
@@ -194,7 +197,10 @@ final class GeneratorClaims {
         return tenant;
     }
 
-    /** No id waits for a repetition. After a refusal, the next id claims again, and fails. */
+    /**
+     * Repeats the claim in the background. If the cluster refuses it, the next request for an id
+     * claims again, and fails.
+     */
     private void repeat(
             Connection cluster, SequenceName sequence, OptimizerClaim claim, String tenant) {
         REPETITIONS.add(

@@ -218,7 +218,7 @@ public final class NextvalPreparedStatement extends ParameterSetters implements 
         throw hasItsOwnText();
     }
 
-    /** With the parameters as they are now. */
+    /** Adds the statement to the batch, with the current values of its parameters. */
     @Override
     public void addBatch() throws SQLException {
         checkOpen();
@@ -274,7 +274,10 @@ public final class NextvalPreparedStatement extends ParameterSetters implements 
                 "methods that take an SQL string cannot be used on a PreparedStatement");
     }
 
-    /** The statements, if the text is not just one. That is looked up once, and by its parts. */
+    /**
+     * Returns the statements of the text; null if it is a single statement. A text whose plan is
+     * cached is a single statement, so it need not be split.
+     */
     private @Nullable Statements several() throws SQLException {
         if (program != null || several != null) {
             return several;
@@ -292,7 +295,9 @@ public final class NextvalPreparedStatement extends ParameterSetters implements 
         return several;
     }
 
-    /** What the text means, which must be one statement; its parameters need no values yet. */
+    /**
+     * Returns the plan of the text, which must be one statement. Its parameters need no values yet.
+     */
     public PreparedProgram program() throws SQLException {
         PreparedProgram known = program;
         if (known != null && compiler().isCurrent(known)) {

@@ -79,7 +79,10 @@ final class ProgramRunner {
         }
     }
 
-    /** Returns who has to answer the program; null if that is not known. */
+    /**
+     * Returns the group that must answer the program, or the cluster if any node can answer; null
+     * if the group is not known.
+     */
     private @Nullable Object groupOf(PreparedProgram program) throws SQLException {
         Cluster cluster = connection.client().cluster();
         if (!program.sequences().isEmpty()) {

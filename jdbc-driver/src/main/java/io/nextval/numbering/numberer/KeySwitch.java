@@ -30,10 +30,10 @@ final class KeySwitch implements KeySource {
     private final KeyColumn column;
     private @Nullable KeySource inferred;
 
-    /** Serves the passes. Only they change it, and only once. */
+    /** The source that the numbering's passes use. Only a pass replaces it, and at most once. */
     private volatile KeySource current;
 
-    /** Of the current pass. */
+    /** The argument with which the current pass has called {@link #begin}. */
     private @Nullable ReadStart start;
 
     KeySwitch(Numberer.Parts parts, Function<Numberer.Parts, KeySource> inference) {

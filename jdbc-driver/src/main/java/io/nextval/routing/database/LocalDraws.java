@@ -24,8 +24,8 @@ public final class LocalDraws {
      * Follows the dependencies of identities, of defaults, and of the defaults of domains. A
      * default that names its sequence as text has no dependency. Only such a default is decompiled,
      * because that waits for locks on its table; 1574 is the fixed OID of {@code nextval}. A
-     * sequence that has reached its cap fills no column. Only a capped one is read, because that
-     * takes a lock.
+     * sequence that has reached its cap fills no column. The query reads the position of capped
+     * sequences only, because that takes a lock.
      */
     private static final String POSTGRESQL =
             """

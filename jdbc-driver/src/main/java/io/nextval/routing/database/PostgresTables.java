@@ -1,7 +1,7 @@
 package io.nextval.routing.database;
 
-import io.nextval.routing.text.NameText;
 import io.nextval.routing.text.NameResolver;
+import io.nextval.routing.text.NameText;
 import io.nextval.routing.text.SqlText;
 import io.nextval.routing.text.Tables;
 import io.nextval.routing.text.Vendor;
@@ -42,7 +42,8 @@ public final class PostgresTables implements Tables {
                 String sequence = row.next() ? row.getString(1) : null;
                 boolean global =
                         sequence != null
-                                && NameResolver.of(sequence, Vendor.POSTGRESQL, listed).sequence() != null;
+                                && NameResolver.of(sequence, Vendor.POSTGRESQL, listed).sequence()
+                                        != null;
                 String usual = global ? null : usual(table, column);
                 return usual == null ? sequence : usual;
             }

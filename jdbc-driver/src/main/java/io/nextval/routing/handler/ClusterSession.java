@@ -97,7 +97,7 @@ public final class ClusterSession {
     }
 
     /**
-     * Draws {@code count} numbers, in one round trip per 100,000. For a reserve, it takes the
+     * Draws {@code count} numbers, in one round trip per 100,000. For a reserve, it uses the
      * statement that is already compiled, because compiling fails during an outage.
      */
     long[] next(GlobalName sequence, int count, Interruptible by) throws SQLException {

@@ -1,7 +1,7 @@
 package io.nextval.routing.handler;
 
-import io.nextval.routing.text.Named;
 import io.nextval.routing.text.NameResolver;
+import io.nextval.routing.text.Named;
 import io.nextval.routing.text.Route;
 import io.nextval.routing.url.RoutingErrors;
 

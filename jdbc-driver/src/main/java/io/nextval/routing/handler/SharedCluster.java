@@ -22,7 +22,10 @@ import java.util.concurrent.ConcurrentHashMap;
 final class SharedCluster {
     private static final int PROBED_MAX = 1_000;
 
-    /** The hash codes of the keys that have been probed, because keys may contain passwords. */
+    /**
+     * The keys that have been probed. It holds their hash codes, because a key may contain a
+     * password.
+     */
     private static final Set<Integer> PROBED = ConcurrentHashMap.newKeySet();
 
     /** Guards itself and the fields of its values. */
@@ -93,7 +96,9 @@ final class SharedCluster {
         }
     }
 
-    /** Waits for the cluster, unless another session is open. */
+    /**
+     * Opens the session that keeps the client alive, unless it is open. May wait for the cluster.
+     */
     void keepTheClient() throws SQLException {
         if (kept != null) {
             return;

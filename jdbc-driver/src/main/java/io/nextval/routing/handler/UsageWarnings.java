@@ -26,7 +26,7 @@ public final class UsageWarnings {
     private static final int TEXTS_MAX = 1_000;
     private static final int UPDATING_MAX = 10;
 
-    /** By the hash codes of the URLs, because those may contain passwords. */
+    /** The keys are hash codes of URLs, because a URL may contain a password. */
     private static final Map<Integer, Logged> BY_URL = new ConcurrentHashMap<>();
 
     /** The warnings that the connections of one URL have logged. */

@@ -73,7 +73,8 @@ public final class Router {
         List<GlobalName> drawn = new ArrayList<>();
         if (expression != null && Hints.mayUseSequences(expression)) {
             SqlText sql = new SqlText("SELECT " + expression, vendor);
-            for (SequenceCall call : CallFinder.find(sql, new NameResolver(vendor, listed, tables))) {
+            for (SequenceCall call :
+                    CallFinder.find(sql, new NameResolver(vendor, listed, tables))) {
                 GlobalName sequence = call.sequence();
                 if (sequence != null && call.kind() == SequenceCall.Kind.NEXT) {
                     drawn.add(sequence);

@@ -13,8 +13,8 @@ import java.util.Set;
  * Finds the keywords of the generated grammar that are names where they stand. The grammar reserves
  * many more words than PostgreSQL, and cannot tell {@code period.nextval} from a period; what is
  * before and after a word can. The places of names are given a letter that no keyword has, so that
- * the grammar reads a name; {@code NameReader} reads it from the text. An instance handles one query,
- * and is not thread-safe.
+ * the grammar reads a name; {@code NameReader} reads it from the text. An instance handles one
+ * query, and is not thread-safe.
  *
  * <p>A word is a name after a dot and after AS, unless the AS belongs to a cast. Otherwise it must
  * be one that PostgreSQL does not reserve, and stand where its keyword could do nothing: before a

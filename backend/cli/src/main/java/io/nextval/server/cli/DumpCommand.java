@@ -71,7 +71,7 @@ final class DumpCommand implements Callable<Integer> {
                     "Number of values that each sequence skips when the dump is loaded. With 0, the dump is an exact copy. Default: a distance of ten million for ids, and 1000 for other numbers.")
     private @Nullable Long chosenMargin;
 
-    /** For NEXTVAL_BACKUP_MARGIN, which never lowers the margin of ids. */
+    /** Carries NEXTVAL_BACKUP_MARGIN. Unlike --margin, it never lowers the margin of ids. */
     @Option(names = "--least-margin", hidden = true)
     private long leastMargin = MarginRule.VALUES_MIN;
 

@@ -107,7 +107,7 @@ public enum ServerLimits {
     /** Each may hold a large reply that its client does not read. */
     HTTP_PAGES(256, "requests in progress for pages, metrics and health", "the oldest gets 503"),
 
-    /** So that every connection can hold a request of ordinary size. */
+    /** Small enough that every connection can hold a request of this size at once. */
     HTTP_SMALL_REQUEST_BYTES(
             8_192,
             "bytes of an HTTP request, with 128 for each line, before it counts as large",

@@ -427,7 +427,11 @@ public final class Dispatcher implements RequestHandler, AutoCloseable {
     private void parse(int requestId, Replies replies, Supplier<Outcome> work) {
         try {
             parsers.execute(
-                    () -> answer(requestId, replies, () -> carryOut(work.get(), requestId, replies)));
+                    () ->
+                            answer(
+                                    requestId,
+                                    replies,
+                                    () -> carryOut(work.get(), requestId, replies)));
         } catch (RejectedExecutionException e) {
             replies.reply(requestId, TOO_MANY_TEXTS);
         }

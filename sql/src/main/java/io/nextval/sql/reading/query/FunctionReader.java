@@ -160,7 +160,8 @@ final class FunctionReader {
         if (node.getKind() == SqlKind.LITERAL
                 && expressions.read(node) instanceof Expression.Literal literal
                 && literal.value() instanceof String text) {
-            return new SequenceReference.Named(NameReader.fromString(text, Positions.of(node, source)));
+            return new SequenceReference.Named(
+                    NameReader.fromString(text, Positions.of(node, source)));
         }
         Expression computed =
                 isComputed(node) ? expressions.argument(node, "the name of a sequence") : null;

@@ -23,8 +23,8 @@ import java.util.function.BiPredicate;
  */
 record SoleCall(SqlCall call, String function, @Nullable String alias, @Nullable SqlNode item) {
     /** Finds the first call in a tree that passes a test of its name; null if there is none. */
-    static @Nullable SoleCall find(SqlNode tree, NameReader names, BiPredicate<String, SqlCall> test)
-            throws SqlException {
+    static @Nullable SoleCall find(
+            SqlNode tree, NameReader names, BiPredicate<String, SqlCall> test) throws SqlException {
         Finder finder = new Finder(test);
         tree.accept(finder);
         SqlCall found = finder.found;

@@ -19,7 +19,8 @@ import java.util.regex.Pattern;
 
 /**
  * Reads the source of the application's triggers and rules, and of the routines that they call. It
- * never runs one, so it names those that the change can affect, and clears none. One thread.
+ * never runs one, so it reports those that the change can affect, and declares none safe. One
+ * thread.
  */
 final class ApplicationTriggers {
     /** Lists the kind, the name and the source, also for the partitions. */
@@ -40,7 +41,7 @@ final class ApplicationTriggers {
     private static final String MYSQL_ROUTINES =
             "SELECT routine_name, routine_definition FROM information_schema.routines WHERE routine_schema <> 'sys'";
 
-    /** Matches a comment, or as group 1 a text in quotes, in which the marks begin none. */
+    /** Matches a comment, or quoted text (group 1), inside which no comment can begin. */
     private static final String COMMENT =
             "(?s)(%s|\"[^\"]*+\"|`[^`]*+`|(\\$\\w*+\\$).*?\\2)|(?:%s)[^\\n]*+|/\\*(?!M?!).*?\\*/";
 
@@ -198,8 +199,9 @@ final class ApplicationTriggers {
     }
 
     /**
-     * Whether it sets the column in a row, which may be a copy of NEW, or updates it in this table
-     * or in one named at run time.
+     * Whether the source assigns to the column. That includes an assignment to any row variable,
+     * which may be a copy of NEW, and an UPDATE of this table or of a table that is named at run
+     * time.
      */
     private boolean assigns(String source, Field field) {
         String ofRow =

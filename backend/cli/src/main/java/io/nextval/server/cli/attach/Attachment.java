@@ -81,7 +81,8 @@ public final class Attachment {
                     : TargetTable.refusal(table, table.database().words(e));
         }
         if (request.notifies() && !(target.dialect() instanceof PostgresDialect)) {
-            throw TargetTable.refusal(table, "only PostgreSQL has notifications. Leave out --notify");
+            throw TargetTable.refusal(
+                    table, "only PostgreSQL has notifications. Leave out --notify");
         } else if (request.switches() && !target.hasKeyColumn()) {
             throw TargetTable.refusal(
                     table,
@@ -151,8 +152,7 @@ public final class Attachment {
             TargetTable target = targets.get(i);
             Report own =
                     new Report(
-                            report.streams(),
-                            targets.size() == 1 ? "" : ": " + target.described());
+                            report.streams(), targets.size() == 1 ? "" : ": " + target.described());
             TablePlan table =
                     new TablePlan(
                             request,

@@ -41,7 +41,7 @@ final class ConstraintCatalog {
             WHERE confrelid IN (TABLE tables) AND conparentid = 0 \
             UNION SELECT 'partitioning', 'OPAQUE', pg_get_partkeydef(oid) FROM tables ORDER BY 1""";
 
-    // Each lists the foreign keys that refer to a table, with each column that they refer to.
+    // These queries list the foreign keys that refer to a table, and the referenced columns.
     private static final String MYSQL_REFERENCES =
             "SELECT constraint_name, referenced_column_name FROM information_schema.key_column_usage WHERE referenced_table_name = %s AND referenced_table_schema = %s";
     private static final String SQLITE_REFERENCES =
@@ -158,7 +158,9 @@ final class ConstraintCatalog {
         }
     }
 
-    /** Whether any two rows differ in the other columns of an index anyway. */
+    /**
+     * Whether the index includes all columns of a unique index that does not depend on the number.
+     */
     private boolean hasUniquePart(Index index, Relation leaf) {
         return leaf.indexes().stream()
                 .filter(other -> other.isUnique() && other.predicate().isEmpty())

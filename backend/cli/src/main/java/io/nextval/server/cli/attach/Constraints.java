@@ -64,8 +64,9 @@ final class Constraints {
     /**
      * Adds the findings, and returns the names of the constraints that it has judged.
      *
-     * @param rank that of an unused number
-     * @param isAttached whether rows already wait, which leaves only the certain failures
+     * @param rank the rank of a number that no row has
+     * @param isAttached whether rows already wait for their numbers; if so, only the constraints on
+     *     the number alone are checked
      */
     Set<String> check(
             Counters counters,
@@ -168,8 +169,9 @@ final class Constraints {
     }
 
     /**
-     * Returns whether a final row in some state may refuse the number. The series, the date and the
-     * columns of {@code touch} are left to the trial on a final row, which has them set.
+     * Returns whether a final row in some state may refuse the number. This ignores the series, the
+     * date and the columns of {@code touch}, because the evaluation on a real final row covers
+     * them.
      */
     private boolean mayRefuse(String sql, String number) throws SQLException {
         Set<Field> others = new HashSet<>(target.catalog().mentioned(sql));

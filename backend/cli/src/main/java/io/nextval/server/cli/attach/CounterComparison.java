@@ -164,8 +164,8 @@ public final class CounterComparison implements AutoCloseable {
      *
      * @param exists false if the sequence has yet to be created
      */
-    static CounterComparison withHistory(Counters counters, boolean exists, List<TargetTable> targets)
-            throws SQLException {
+    static CounterComparison withHistory(
+            Counters counters, boolean exists, List<TargetTable> targets) throws SQLException {
         CounterComparison comparison = new CounterComparison(counters, true);
         try {
             for (TargetTable target : targets) {
@@ -262,7 +262,7 @@ public final class CounterComparison implements AutoCloseable {
             count(row);
         }
 
-        /** Such a row sorts after the others with its number. */
+        /** Takes a row outside {@code where}. It arrives after the other rows with its number. */
         void addOutside(Item row) throws SQLException {
             lastOutside = row;
             if (last != null && last.rank() == row.rank() && drawn(row) != null) {
@@ -445,9 +445,10 @@ public final class CounterComparison implements AutoCloseable {
     }
 
     /**
-     * The counters that are past the last row, although accounts explain it.
+     * Reports the counters that are ahead of their last row, even if accounts explain the gap.
      *
-     * @param isFirst whether a table is new to the sequence; otherwise only a takeover counts
+     * @param isFirst whether a table is new to the sequence; if not, only the counters that an
+     *     earlier takeover has moved are reported
      */
     List<String> leftAhead(boolean isFirst) throws SQLException {
         String name = counters.sequence().readable();

@@ -8,7 +8,10 @@ final class Findings {
     /** Each keeps the command from changing anything, and makes the exit code 1. */
     final Set<String> harms = new LinkedHashSet<>();
 
-    /** As harms, except that the steps of a switch go on, because that table is in use. */
+    /**
+     * These act like {@link #harms}, but do not stop a switch to keys, because that table is
+     * already being numbered.
+     */
     final Set<String> doubts = new LinkedHashSet<>();
 
     /** The limits of the set-up, and what the user has accepted. */

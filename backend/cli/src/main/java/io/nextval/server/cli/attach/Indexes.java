@@ -210,7 +210,10 @@ final class Indexes {
     }
 
     private String role(String name) {
-        return '_' + name + '_' + NameAllocator.digest(target.described().sequenceName().readable());
+        return '_'
+                + name
+                + '_'
+                + NameAllocator.digest(target.described().sequenceName().readable());
     }
 
     private void plan(Wanted wanted) throws SQLException {

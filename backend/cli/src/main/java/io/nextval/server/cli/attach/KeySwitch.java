@@ -33,7 +33,8 @@ final class KeySwitch {
     }
 
     /**
-     * An instance without the key column must find every row as it was, so only a column is added.
+     * Plans the first step, which only adds the key column. Instances that do not use that column
+     * are still running, and must find every row unchanged.
      */
     static Migration firstStep(TargetTable target) throws SQLException {
         String key = target.keySql();

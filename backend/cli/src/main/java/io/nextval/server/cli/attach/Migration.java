@@ -77,8 +77,7 @@ final class Migration {
         indexes.ofKey(sharesKey);
         IndexDefinition checked =
                 indexes.ofNumber(
-                        new UniqueNumbers(target, aim.numbering, aim.isStrict, findings),
-                        accepted);
+                        new UniqueNumbers(target, aim.numbering, aim.isStrict, findings), accepted);
         indexes.ofDueRows();
         steps.addAll(indexes.steps());
 

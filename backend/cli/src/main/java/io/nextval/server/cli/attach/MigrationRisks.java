@@ -12,7 +12,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Reads from the catalog why the migration would fail, or harm its surroundings. One thread. */
+/**
+ * Reads from the catalog why the migration would fail, or harm the application or replication. One
+ * thread.
+ */
 record MigrationRisks(
         TargetTable target, Migration migration, Request.Accepted accepted, Findings findings) {
     private static final String UNGUARDED_CHILDREN =
@@ -82,7 +85,8 @@ record MigrationRisks(
                         || !isImmutable("CAST(ctid AS text) IS NULL")
                         || (isImmutable(parts.toString()) && isImmutable(index.predicate()));
             }
-            // The copy belongs to the connection, and has the name that a condition may contain.
+            // The copy is temporary. It has the table's name, because a condition may use that
+            // name.
             String copy =
                     "CREATE TABLE temp.%s AS SELECT * FROM %s WHERE 1 = 0"
                             .formatted(target.alias(), target.table());
@@ -97,9 +101,9 @@ record MigrationRisks(
     }
 
     /**
-     * PostgreSQL's planner sees through a contradiction only if all its functions are immutable,
-     * which is also the rule for an index. Unlike a temporary table, this writes nothing. A server
-     * that only speaks PostgreSQL's protocol may see through none.
+     * PostgreSQL's planner detects a contradiction only if all its functions are immutable, which
+     * is also the rule for an index. Unlike a temporary table, this writes nothing. A server that
+     * only speaks PostgreSQL's protocol may detect none.
      */
     private boolean isImmutable(String condition) throws SQLException {
         Relation leaf = target.catalog().leaves().get(0);

@@ -44,7 +44,7 @@ final class NumberedRows {
         forEach(rows, "CASE WHEN " + claimed + " THEN 1 ELSE 0 END = 0", sink);
     }
 
-    /** A column of another guard's condition may have been renamed since. */
+    /** Whether another guard's condition still runs. One of its columns may have been renamed. */
     private static boolean isValid(SqlTable rows, String scope) throws SQLException {
         try {
             return !new NumberedRows(rows, scope).read("1 = 0", null, 1, row -> {});

@@ -31,7 +31,8 @@ record OldFaults(Request request, CounterComparison comparison, Findings finding
                         "old numbers of another period than their rows' dates: %d of %d. Check date-column, because it decides the period of each new number";
                 table.findings().notes.add(note.formatted(counts.misdated, counts.fitting));
             }
-            StateReport.leftOut(table.target()).forEach(fault -> acceptable(table.findings(), fault));
+            StateReport.leftOut(table.target())
+                    .forEach(fault -> acceptable(table.findings(), fault));
             if (!request.accepted().oldNumbers() || !request.applies()) {
                 table.reportIssuedElsewhere(table.counts());
             }

@@ -40,7 +40,8 @@ final class OwnTriggers {
      *
      * @param hasInferredKeys whether a row without a key may have drawn its number already
      */
-    OwnTriggers(TargetTable target, NameAllocator names, boolean hasInferredKeys) throws SQLException {
+    OwnTriggers(TargetTable target, NameAllocator names, boolean hasInferredKeys)
+            throws SQLException {
         this.target = target;
         this.dialect = target.dialect();
         this.names = names;
@@ -120,7 +121,10 @@ final class OwnTriggers {
                 : omit(Role.UNIQUE, "The strict guard keeps the numbers unique.", source);
     }
 
-    /** The way back drops the trigger even so, because a run with other options can add it. */
+    /**
+     * Plans to do without a trigger. The way back still drops it, because a run with other options
+     * can add it.
+     */
     private List<Step> omit(Role role, String purpose, Source source) throws SQLException {
         List<Step> unused = plan(role, purpose, source);
         return drop(own(role), purpose);

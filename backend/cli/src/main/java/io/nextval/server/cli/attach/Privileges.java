@@ -94,7 +94,10 @@ final class Privileges {
         return held.contains(privilege) || held.contains(ALL);
     }
 
-    /** Without --apply, the user need not be the one who will run the steps. */
+    /**
+     * Reports the privileges that the steps need and the user lacks. Without --apply, another user
+     * may run the steps later.
+     */
     void check(List<Step> steps, boolean applies, Findings findings) throws SQLException {
         Set<String> lacking = new TreeSet<>();
         steps.forEach(step -> step.statements().forEach(sql -> lacking.addAll(neededFor(sql))));

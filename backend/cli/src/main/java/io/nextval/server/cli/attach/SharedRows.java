@@ -67,7 +67,10 @@ record SharedRows(TargetTable target, Counters counters, Findings findings) {
         }
     }
 
-    /** A second description with the same sequence would take the guard of the first. */
+    /**
+     * Looks for rows outside {@code where} that this sequence has numbered. They belong to another
+     * description of the table, whose guard this run would replace.
+     */
     void checkRowsOutside() throws SQLException {
 
         String remedy =

@@ -200,7 +200,8 @@ final class SqliteDialect implements Dialect {
         return "SELECT RAISE(ABORT, " + rules.message(rule) + ')' + where(condition, IS_GUARDED);
     }
 
-    private String trigger(TargetTable target, String name, String event, String mark, String body) {
+    private String trigger(
+            TargetTable target, String name, String event, String mark, String body) {
         return TRIGGER.formatted(quoted(name), event, target.alias(), mark, body.indent(2));
     }
 

@@ -91,9 +91,7 @@ final class StateReport {
         String query =
                 "SELECT %s, count(*)%s AND CASE WHEN %s THEN 0 ELSE 1 END = 1 GROUP BY 1 ORDER BY 1 LIMIT "
                         .formatted(
-                                target.dialect().quoted(names.get(0)),
-                                target.numberedRows(),
-                                when);
+                                target.dialect().quoted(names.get(0)), target.numberedRows(), when);
         List<String> faults = new ArrayList<>();
         for (List<String> row : target.session().rows(query + VALUES_MAX)) {
             String state = row.get(0).isEmpty() ? "empty" : row.get(0);

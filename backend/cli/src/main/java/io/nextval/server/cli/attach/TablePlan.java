@@ -68,7 +68,9 @@ final class TablePlan {
                 request.switches()
                         || counts.hasInferredKeys
                         || (sequence.exists() && KeySwitch.hasOpenNumber(target, counters));
-        wasStrict = new OwnTriggers(target, new NameAllocator(target), isInferred).has(Guard.Role.STRICT);
+        wasStrict =
+                new OwnTriggers(target, new NameAllocator(target), isInferred)
+                        .has(Guard.Role.STRICT);
         isStrict = Objects.requireNonNullElse(request.isStrict(), wasStrict);
         isTakenOver =
                 !request.takesOverAgain()
@@ -338,7 +340,8 @@ final class TablePlan {
         Migrator migrator = new Migrator(target, request.patience(), findings);
         Migration.Aim aim = aim(now);
         for (Step step :
-                new OwnTriggers(target, new NameAllocator(target), isInferred).takeover(aim.takeover())) {
+                new OwnTriggers(target, new NameAllocator(target), isInferred)
+                        .takeover(aim.takeover())) {
             try {
                 migrator.execute(step);
             } catch (SQLException e) {

@@ -33,10 +33,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The table that is being attached, as its catalog showed it at one time. One thread.
+ * The table that is being attached, with a snapshot of its catalog. One thread.
  *
  * @param rows reads the table without its key column, which may not exist yet
- * @param guard that of this sequence's numbers; null if there is none
+ * @param guard the guard of this sequence's numbers; null if there is none
  * @param takeover null if none is recorded
  * @param otherScopes see {@link Triggers.Found}
  * @param keySql the key column, as SQL

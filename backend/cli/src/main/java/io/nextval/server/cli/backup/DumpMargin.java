@@ -14,7 +14,10 @@ public record DumpMargin(long values, Kind kind) {
         /** The user chose the margin, so every command loads the positions as they are. */
         CHOSEN(", as --margin says"),
 
-        /** A script runs as it is. A restore or an import raises it to the default for its age. */
+        /**
+         * A script loads the positions as they are. A restore or an import raises the margin to the
+         * default for the dump's age.
+         */
         DEFAULT(", and ids by the default margin"),
 
         /** Ids lack their default margin, as in releases up to 0.7.0, so the load adds it. */
@@ -32,9 +35,10 @@ public record DumpMargin(long values, Kind kind) {
     }
 
     /**
-     * Reads a first line. In an earlier release, only 0 shows the wish for an exact copy. Any other
-     * number may be the lower limit of a scheduled backup, so a script runs with that margin and
-     * warns, and a restore or an import raises it.
+     * Reads the first line of a dump. Releases up to 0.7.0 do not record whether the user chose the
+     * margin, so only 0 counts as a choice. Any other number except their default may be the lower
+     * limit of a scheduled backup, so a script runs with that margin and warns, and a restore or an
+     * import raises it.
      */
     static DumpMargin of(long values, String line) {
         if (line.contains(Kind.DEFAULT.words)) {
@@ -50,7 +54,10 @@ public record DumpMargin(long values, Kind kind) {
         return kind == Kind.CHOSEN;
     }
 
-    /** The part of the first line. Earlier releases read the number, and ignore the rest. */
+    /**
+     * Returns the words that state the margin in a dump's first line. Earlier releases read the
+     * number, and ignore the rest.
+     */
     String words() {
         return "sequences begin " + values + " steps further on" + kind.words;
     }

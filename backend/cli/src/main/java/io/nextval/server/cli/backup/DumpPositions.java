@@ -37,10 +37,10 @@ import java.util.regex.Pattern;
  * The exact positions and the rates in a dump. Its statements include a margin, so that any way to
  * load them is safe; a restore takes that margin off again, and chooses its own.
  *
- * <p>A position is usually that of the statement less the margin in the first line. Comments at the
- * end of the dump have the others, such as those of ids with their larger margin, the rates and the
- * ids. Only the last such block counts, and only if the dump's header announces it, so a line
- * inside a user's text cannot pass for a position.
+ * <p>A position is usually that of the statement less the margin in the first line. A block of
+ * comments at the end of the dump has the other positions, such as those of id sequences, whose
+ * margin is larger. It also has the rates and the ids. Only the last such block counts, and only if
+ * the dump's header announces it, so a line inside a user's text cannot pass for a position.
  */
 public final class DumpPositions {
     /** In the header, and again before the block. */
@@ -225,8 +225,8 @@ public final class DumpPositions {
 
     /**
      * Returns how many values a sequence must skip beyond its {@link #leastPosition}, to have the
-     * default margin now; 0 if the user chose the margin. Only ids lose a least margin below 1,000,
-     * with which the user has avoided a gap in other numbers.
+     * default margin now; 0 if the user chose the margin. If the user has set NEXTVAL_BACKUP_MARGIN
+     * below 1,000 to avoid gaps, only id sequences get the default margin.
      *
      * @param dumped with the position in the statement as its START
      */

@@ -28,18 +28,21 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Which sequences of a dump a restore loads.
+ * The sequences of a dump that a restore loads: those that the user has selected, except those that
+ * have survived in the cluster.
  *
- * @param selected those that the user has asked for
- * @param kept those that stay as they are, because the cluster has kept them
+ * @param selected accepts the sequences that --include, --exclude and --schema select
+ * @param kept the sequences that have survived, which the restore leaves unchanged
  */
 public record RestoreScope(Predicate<QualifiedName> selected, Set<QualifiedName> kept) {
 
     /**
-     * Decides the scope. A sequence does not count as kept if it would issue the number of one of
-     * its documents, or a stored id: its data directories must then be old copies.
+     * Decides which sequences to keep. A sequence that seems to have survived may come from an old
+     * copy of the data directories. If it could issue a number or an id that the application has
+     * already stored, the restore loads it like a lost one.
      *
-     * @param candidates see {@code KeptSequences}
+     * @param candidates the sequences that seem to have survived, according to {@code
+     *     KeptSequences}
      * @throws StartupException if a sequence has documents, but is not selected
      */
     public static RestoreScope of(
@@ -58,14 +61,17 @@ public record RestoreScope(Predicate<QualifiedName> selected, Set<QualifiedName>
                                 + name.toSql()
                                 + " has documents, but --include, --exclude or --schema leaves it out; correct these options");
             } else if (kept.contains(name)
-                    && mayRepeatDocumentNumber(cluster, name, documents.of(name), sources.margins().lostRows())) {
+                    && mayRepeatDocumentNumber(
+                            cluster, name, documents.of(name), sources.margins().lostRows())) {
                 requireRereadable(name, documents.of(name));
                 kept.remove(name);
             }
         }
         for (QualifiedName name : candidates) {
             IdColumns ids = sources.idsOf(name);
-            if (ids != null && selected.test(name) && new IdRepair(cluster, ids).mayRepeatStoredId(name)) {
+            if (ids != null
+                    && selected.test(name)
+                    && new IdRepair(cluster, ids).mayRepeatStoredId(name)) {
                 kept.remove(name);
             }
         }
@@ -76,6 +82,7 @@ public record RestoreScope(Predicate<QualifiedName> selected, Set<QualifiedName>
         return selected.test(name) && !kept.contains(name);
     }
 
+    /** Whether the sequence could issue a number that a document has; true if it is missing. */
     private static boolean mayRepeatDocumentNumber(
             Connection cluster, QualifiedName name, DocumentSources.Given given, boolean lostRows)
             throws SQLException, IOException {
@@ -85,61 +92,72 @@ public record RestoreScope(Predicate<QualifiedName> selected, Set<QualifiedName>
         }
         try (Documents documents = new Documents(lostRows)) {
             documents.read(given, definition, Purpose.RESTORE, () -> {});
-            // The positions are read last, because the applications may be running.
+            // Read the positions after the documents. Otherwise a document that a running
+            // application creates in between would seem to be ahead of its counter.
             DumpPages.Sequence sequence = new DumpPages(cluster).sequences(name::equals).get(name);
             if (sequence == null) {
                 return true;
             }
-            Ahead ahead = new Ahead(LivePositions.read(cluster, sequence));
+            RepeatSearch search = new RepeatSearch(LivePositions.read(cluster, sequence));
             KnownNames known = new KnownNames();
-            ahead.positions.counters().keySet().forEach(counter -> known.add(counter.series(), ""));
-            documents.resolve(known, ahead);
-            return ahead.found;
+            search.positions
+                    .counters()
+                    .keySet()
+                    .forEach(counter -> known.add(counter.series(), ""));
+            documents.resolve(known, search);
+            return search.found;
         }
     }
 
-    /** Looks for a document that the sequence has not reached. */
-    private static final class Ahead implements Documents.Sink {
+    /** Searches the documents for one whose number the sequence could issue again. */
+    private static final class RepeatSearch implements Documents.Sink {
         final LivePositions positions;
         final Numbering numbering;
-        final IntSummaryStatistics periods;
+        final IntSummaryStatistics counterPeriods;
         boolean found;
 
-        Ahead(LivePositions positions) {
+        RepeatSearch(LivePositions positions) {
             this.positions = positions;
             this.numbering = positions.definition().numbering();
-            this.periods =
+            this.counterPeriods =
                     positions.counters().keySet().stream()
                             .mapToInt(counter -> numbering.periodStart(counter.day()))
                             .summaryStatistics();
         }
 
-        /** A table may have rows of an earlier system, in periods before the first counter's. */
+        /**
+         * Ignores a table's rows from periods before the sequence's first counter, because an
+         * earlier system has numbered them.
+         */
         @Override
         public void document(NumberedDocument document) {
-            boolean isOld =
+            boolean isOfEarlierSystem =
                     !document.id().isEmpty()
-                            && periods.getCount() > 0
-                            && numbering.periodStart(document.day()) < periods.getMin();
+                            && counterPeriods.getCount() > 0
+                            && numbering.periodStart(document.day()) < counterPeriods.getMin();
             found |=
-                    !isOld
+                    !isOfEarlierSystem
                             && positions.mayIssue(
                                     document.series(), document.day(), document.number());
         }
 
         /**
-         * The sequence cannot issue such a text. But a later period may have a format that it
-         * lacks, and so the restore must judge that row.
+         * Takes a document whose number does not fit the sequence's format, and so cannot be issued
+         * again. If the document is undated, or later than the last counter's period, the format
+         * may have changed after this copy was made. The sequence is then not kept, so that the
+         * restore examines the document.
          */
         @Override
         public boolean foreignCode(String where, String series, int day, String code, String key) {
             found |=
                     numbering.per() != Per.NONE
-                            && (day == Days.NONE || numbering.periodStart(day) > periods.getMax());
+                            && (day == Days.NONE
+                                    || numbering.periodStart(day) > counterPeriods.getMax());
             return true;
         }
     }
 
+    /** Refuses documents on standard input, because the restore has to read them again. */
     private static void requireRereadable(QualifiedName name, DocumentSources.Given given) {
         if (given.sources().stream().anyMatch(DocumentSource.Input.class::isInstance)) {
             throw new StartupException(

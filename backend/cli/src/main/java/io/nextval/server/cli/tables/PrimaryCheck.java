@@ -18,7 +18,7 @@ public final class PrimaryCheck {
 
     /**
      * Whether the transaction has used a table with row-level security, and its policies show all
-     * rows of each. A view reads as its owner, whose policies may be others.
+     * rows of each. A view reads as its owner, to whom other policies may apply.
      */
     private static final String OPEN_POLICIES =
             """
@@ -33,8 +33,9 @@ public final class PrimaryCheck {
     private PrimaryCheck() {}
 
     /**
-     * Call it in the transaction of the query, so that a proxy sends both to the same server. The
-     * query then fails if row-level security may filter it.
+     * Checks that the server is a primary. Call this in the transaction of the query, so that a
+     * proxy sends both to the same server. The query then fails if row-level security may filter
+     * it.
      *
      * @throws SQLException with the remedy if the server is a replica
      */
@@ -69,9 +70,10 @@ public final class PrimaryCheck {
     }
 
     /**
-     * Says why a MySQL or MariaDB server may be a replica; null if nothing suggests that. A primary
-     * can be read-only, and one of two sources is writable, has caught up with the other, and is in
-     * turn its source. A delay of 0 alone proves nothing, because the receiver may lag.
+     * Says why a MySQL or MariaDB server may be a replica; null if nothing suggests that. Being
+     * read-only is no evidence by itself. A server that replicates from another counts as a primary
+     * only if it is writable, has caught up, and is also the other's source. A delay of 0 alone
+     * proves nothing, because the receiver may lag.
      */
     public static @Nullable String mySqlReplica(Connection connection) throws SQLException {
         try (Statement statement = connection.createStatement()) {

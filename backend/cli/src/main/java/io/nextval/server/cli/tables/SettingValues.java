@@ -24,7 +24,7 @@ final class SettingValues {
     private static final Pattern OPERATOR =
             Pattern.compile("(?i)[=<>()]|\\s(and|or|is|in|not|like|between)\\s");
 
-    /** Matches what a condition in double quotes has, and a name such as "Is In Book" has not. */
+    /** Tells a condition in double quotes from a quoted name, such as "Is In Book". */
     private static final Pattern CONDITION =
             Pattern.compile(
                     "[=<>]|^\\(|\\w\\(|\\s(AND|OR|and|or)\\s|(?i:\\s(is\\s++(not\\s++)?(null|true|false|distinct)\\b|in\\s*+\\(|i?like\\s++'|between\\s))");
@@ -72,7 +72,7 @@ final class SettingValues {
         return value.endsWith("\\") && !key.equals(PLACEHOLDER);
     }
 
-    /** Whether a value is SQL, which cannot end with a backslash as a path or a user's name can. */
+    /** Whether a value is SQL. Unlike a path or a user name, SQL cannot end with a backslash. */
     static boolean isSql(String key) {
         return CONDITIONS.contains(key)
                 || LISTS.contains(key)

@@ -35,7 +35,8 @@ import java.util.concurrent.atomic.AtomicInteger;
  * linearizability: values are assigned when the entry is applied, and only then is an answer sent.
  *
  * <p><b>Completion.</b> An entry's {@link PendingBatch} reports one outcome: either this node has
- * applied the entry, or Ratis has failed the request. {@link PendingBatch#claimOutcome} decides the race.
+ * applied the entry, or Ratis has failed the request. {@link PendingBatch#claimOutcome} decides the
+ * race.
  */
 public final class Proposer implements AutoCloseable {
     /**
@@ -60,7 +61,9 @@ public final class Proposer implements AutoCloseable {
 
     static final long BUSY_NANOS = 25_000_000;
 
-    /** Hands an encoded entry to the log. May block; must give the batch an outcome if it cannot. */
+    /**
+     * Hands an encoded entry to the log. May block; must give the batch an outcome if it cannot.
+     */
     public interface Log {
         void append(byte[] entry, PendingBatch batch);
     }

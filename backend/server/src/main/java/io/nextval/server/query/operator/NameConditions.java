@@ -122,7 +122,10 @@ final class NameConditions {
                 most > Long.MAX_VALUE - skipped ? Long.MAX_VALUE : skipped + most);
     }
 
-    /** The scan that a LIMIT is about, null if it is not about the names of one. */
+    /**
+     * Returns the scan below a LIMIT, if only row-by-row projections and one filter lie between
+     * them; otherwise null.
+     */
     static @Nullable TableScan scanOf(Sort sort) {
         RelNode rel = sort.getInput();
         while (rel instanceof Project project && Projection.isRowByRow(project)) {

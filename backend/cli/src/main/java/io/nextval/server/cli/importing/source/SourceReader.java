@@ -36,7 +36,7 @@ public final class SourceReader {
     /** The columns that each sequence fills, by its name in the cluster. */
     private final Map<String, List<IdColumn>> filled = new HashMap<>();
 
-    /** The keys of the tables whose names the sequences have, by the same names. */
+    /** For each sequence that is named after a table, the key columns of that table. */
     private final Map<String, List<IdColumn>> namesakes = new HashMap<>();
 
     /** The quoted schema and name of each PostgreSQL sequence, by its name in the cluster. */

@@ -140,7 +140,8 @@ public final class ClusterStatements {
         Executor later =
                 CompletableFuture.delayedExecutor(
                         STABLE_POLL_MILLIS, TimeUnit.MILLISECONDS, Runnable::run);
-        return CompletableFuture.runAsync(() -> {}, later).thenCompose(pause -> whenStable(endNanos));
+        return CompletableFuture.runAsync(() -> {}, later)
+                .thenCompose(pause -> whenStable(endNanos));
     }
 
     private Optional<NodeRemovalPlan.Cluster> cluster() {

@@ -415,7 +415,9 @@ final class AccountRestore {
             accounts.restoreForgotten(forgotten);
         }
         Long last = accounts.last();
-        if ((positionFollows || !summaries.isEmpty()) && last != null && !sequence.hasPassed(last)) {
+        if ((positionFollows || !summaries.isEmpty())
+                && last != null
+                && !sequence.hasPassed(last)) {
             sequence.set(last, true);
         }
         newKeys.forEach(

@@ -116,7 +116,7 @@ final class DumpIT {
                 .collect(Collectors.joining("\n"));
     }
 
-    /** As a program makes that reads its names from a file of Windows. */
+    /** A program creates such names if it reads them from a file with Windows line endings. */
     @Test
     void keepsCarriageReturnsInNamesAndComments() throws Exception {
         String old = "jdbc:nextval:mem:dump-returns";
