@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.nextval.sql.error.SqlException;
 import io.nextval.sql.error.SqlLimits;
-import io.nextval.sql.statement.CommentOnSequence;
 import io.nextval.sql.statement.DropSequence;
 import io.nextval.sql.statement.Query;
 import io.nextval.sql.statement.Select;
@@ -78,14 +77,6 @@ class ParserLimitsTest {
 
         assertThat(Parser.parse(list + ")")).isInstanceOf(Query.class);
         assertState(list + ",1)", "54001");
-    }
-
-    @Test
-    void longestCommentIsTakenAndALongerOneIsRefused() throws SqlException {
-        String comment = "COMMENT ON SEQUENCE s IS '" + "x".repeat(SqlLimits.COMMENT_CHARS_MAX);
-
-        assertThat(Parser.parse(comment + "'")).isInstanceOf(CommentOnSequence.class);
-        assertState(comment + "x'", "54000");
     }
 
     @ParameterizedTest

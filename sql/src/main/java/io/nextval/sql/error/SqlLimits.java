@@ -36,9 +36,6 @@ public final class SqlLimits {
     /** Most columns of a SELECT, as in PostgreSQL; more is 54011. */
     public static final int SELECT_ITEMS_MAX = 1_664;
 
-    /** Longest comment on a sequence in UTF-16 units; a longer one is 54000. */
-    public static final int COMMENT_CHARS_MAX = 4_096;
-
     /** Longest password in UTF-16 units; a longer one is 54000. */
     public static final int PASSWORD_CHARS_MAX = 1_000;
 

@@ -318,18 +318,7 @@ final class DefinitionReader {
             tokens.expectEnd();
             return new CommentOnSequence(name, null);
         }
-        int position = tokens.position();
         String comment = tokens.string();
-        if (comment.length() > SqlLimits.COMMENT_CHARS_MAX) {
-            throw Errors.error(
-                    SqlState.PROGRAM_LIMIT,
-                    "the comment has "
-                            + comment.length()
-                            + " characters; the limit is "
-                            + SqlLimits.COMMENT_CHARS_MAX,
-                    "shorten it",
-                    position);
-        }
         tokens.expectEnd();
         return new CommentOnSequence(name, comment);
     }

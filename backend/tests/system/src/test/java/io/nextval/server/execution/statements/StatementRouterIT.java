@@ -112,6 +112,17 @@ class StatementRouterIT {
     }
 
     @Test
+    void refusesEveryLongCommentWithTheSameLimit() throws SQLException {
+        String comment = "COMMENT ON SEQUENCE orders IS '%s'";
+        execute(comment.formatted("x".repeat(1_024)));
+        for (int length : new int[] {1_025, 5_000}) {
+            SQLException tooLong = refused(comment.formatted("x".repeat(length)));
+            assertThat(tooLong.getSQLState()).isEqualTo("54000");
+            assertThat(tooLong.getMessage()).contains("longer than 1024 bytes");
+        }
+    }
+
+    @Test
     void seesASchemaAsSoonAsItIsMade() throws SQLException {
         assertThat(refused("CREATE SEQUENCE shop.a").getSQLState()).isEqualTo("3F000");
         execute("CREATE SCHEMA shop");
