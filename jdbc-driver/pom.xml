@@ -16,12 +16,84 @@
     <thorough.tags>any() | none()</thorough.tags>
     <module.directory>${project.build.directory}/module</module.directory>
     <osgi.imports>javax.crypto,javax.crypto.spec,javax.net,javax.net.ssl,javax.security.auth.x500,javax.sql</osgi.imports>
-    <!-- of the parts that only those with Hibernate or Spring Boot use -->
-    <osgi.imports.hibernate>jakarta.persistence;resolution:=optional,jakarta.transaction;resolution:=optional,org.hibernate;resolution:=optional,org.hibernate.annotations;resolution:=optional,org.hibernate.boot;resolution:=optional,org.hibernate.boot.model.naming;resolution:=optional,org.hibernate.boot.model.relational;resolution:=optional,org.hibernate.boot.registry;resolution:=optional,org.hibernate.boot.spi;resolution:=optional,org.hibernate.bytecode.enhance.spi;resolution:=optional,org.hibernate.dialect;resolution:=optional,org.hibernate.dialect.sequence;resolution:=optional,org.hibernate.dialect.temptable;resolution:=optional,org.hibernate.engine.jdbc.connections.spi;resolution:=optional,org.hibernate.engine.jdbc.dialect.spi;resolution:=optional,org.hibernate.engine.jdbc.spi;resolution:=optional,org.hibernate.engine.spi;resolution:=optional,org.hibernate.event.service.spi;resolution:=optional,org.hibernate.event.spi;resolution:=optional,org.hibernate.exception;resolution:=optional,org.hibernate.generator;resolution:=optional,org.hibernate.id;resolution:=optional,org.hibernate.id.enhanced;resolution:=optional,org.hibernate.integrator.spi;resolution:=optional,org.hibernate.jdbc;resolution:=optional,org.hibernate.mapping;resolution:=optional,org.hibernate.metamodel.mapping;resolution:=optional,org.hibernate.metamodel.mapping.internal;resolution:=optional,org.hibernate.metamodel.spi;resolution:=optional,org.hibernate.persister.collection;resolution:=optional,org.hibernate.persister.entity;resolution:=optional,org.hibernate.proxy;resolution:=optional,org.hibernate.query;resolution:=optional,org.hibernate.type.descriptor.java;resolution:=optional,org.hibernate.type.descriptor.jdbc;resolution:=optional,org.hibernate.context.spi;resolution:=optional,org.hibernate.cache.spi;resolution:=optional,org.hibernate.cache.spi.access;resolution:=optional,org.hibernate.engine.config.spi;resolution:=optional,org.hibernate.engine.transaction.jta.platform.spi;resolution:=optional,org.hibernate.resource.beans.spi;resolution:=optional,org.hibernate.resource.jdbc.internal;resolution:=optional,org.hibernate.resource.jdbc.spi;resolution:=optional,org.hibernate.type.descriptor;resolution:=optional,org.hibernate.query.spi;resolution:=optional,org.hibernate.query.sqm.internal;resolution:=optional,org.hibernate.query.sqm.mutation.internal;resolution:=optional,org.hibernate.query.sqm.mutation.internal.cte;resolution:=optional,org.hibernate.query.sqm.mutation.internal.temptable;resolution:=optional,org.hibernate.query.sqm.mutation.spi;resolution:=optional,org.hibernate.query.sqm.tree.insert;resolution:=optional,org.hibernate.resource.transaction.spi;resolution:=optional,org.hibernate.query.sqm.function;resolution:=optional,org.hibernate.sql;resolution:=optional,org.hibernate.type.spi;resolution:=optional,org.hibernate.service;resolution:=optional,org.hibernate.service.spi;resolution:=optional,org.hibernate.tool.schema.extract.internal;resolution:=optional,org.hibernate.tool.schema.extract.spi;resolution:=optional,org.hibernate.tool.schema.spi;resolution:=optional,org.hibernate.type;resolution:=optional</osgi.imports.hibernate>
-    <osgi.imports.flyway>org.flywaydb.core.api;resolution:=optional,org.flywaydb.core.api.configuration;resolution:=optional,org.flywaydb.core.internal.database.base;resolution:=optional,org.flywaydb.core.internal.jdbc;resolution:=optional,org.flywaydb.core.internal.parser;resolution:=optional</osgi.imports.flyway>
-    <osgi.imports.liquibase>liquibase.database;resolution:=optional</osgi.imports.liquibase>
-    <osgi.imports.micrometer>io.micrometer.core.instrument;resolution:=optional</osgi.imports.micrometer>
-    <osgi.imports.spring>org.springframework.beans.factory.config;resolution:=optional,org.springframework.boot.context.properties.bind;resolution:=optional,org.springframework.util;resolution:=optional,org.springframework.boot.context.event;resolution:=optional,org.springframework.boot.context.properties.source;resolution:=optional,org.springframework.context;resolution:=optional,org.springframework.core.env;resolution:=optional</osgi.imports.spring>
+    <!-- The packages that only the integrations use. PackagedJarIT names any that is missing. -->
+    <osgi.optional.packages>
+      io.micrometer.core.instrument
+      jakarta.persistence
+      jakarta.transaction
+      liquibase.database
+      org.flywaydb.core.api
+      org.flywaydb.core.api.configuration
+      org.flywaydb.core.internal.database.base
+      org.flywaydb.core.internal.jdbc
+      org.flywaydb.core.internal.parser
+      org.hibernate
+      org.hibernate.annotations
+      org.hibernate.boot
+      org.hibernate.boot.model.naming
+      org.hibernate.boot.model.relational
+      org.hibernate.boot.registry
+      org.hibernate.boot.spi
+      org.hibernate.bytecode.enhance.spi
+      org.hibernate.cache.spi
+      org.hibernate.cache.spi.access
+      org.hibernate.context.spi
+      org.hibernate.dialect
+      org.hibernate.dialect.sequence
+      org.hibernate.dialect.temptable
+      org.hibernate.engine.config.spi
+      org.hibernate.engine.jdbc.connections.spi
+      org.hibernate.engine.jdbc.dialect.spi
+      org.hibernate.engine.jdbc.spi
+      org.hibernate.engine.spi
+      org.hibernate.engine.transaction.jta.platform.spi
+      org.hibernate.event.service.spi
+      org.hibernate.event.spi
+      org.hibernate.exception
+      org.hibernate.generator
+      org.hibernate.id
+      org.hibernate.id.enhanced
+      org.hibernate.integrator.spi
+      org.hibernate.jdbc
+      org.hibernate.mapping
+      org.hibernate.metamodel.mapping
+      org.hibernate.metamodel.mapping.internal
+      org.hibernate.metamodel.spi
+      org.hibernate.persister.collection
+      org.hibernate.persister.entity
+      org.hibernate.proxy
+      org.hibernate.query
+      org.hibernate.query.spi
+      org.hibernate.query.sqm.function
+      org.hibernate.query.sqm.internal
+      org.hibernate.query.sqm.mutation.internal
+      org.hibernate.query.sqm.mutation.internal.cte
+      org.hibernate.query.sqm.mutation.internal.temptable
+      org.hibernate.query.sqm.mutation.spi
+      org.hibernate.query.sqm.tree.insert
+      org.hibernate.resource.beans.spi
+      org.hibernate.resource.jdbc.internal
+      org.hibernate.resource.jdbc.spi
+      org.hibernate.resource.transaction.spi
+      org.hibernate.service
+      org.hibernate.service.spi
+      org.hibernate.sql
+      org.hibernate.tool.schema.extract.internal
+      org.hibernate.tool.schema.extract.spi
+      org.hibernate.tool.schema.spi
+      org.hibernate.type
+      org.hibernate.type.descriptor
+      org.hibernate.type.descriptor.java
+      org.hibernate.type.descriptor.jdbc
+      org.hibernate.type.spi
+      org.springframework.beans.factory.config
+      org.springframework.boot.context.event
+      org.springframework.boot.context.properties.bind
+      org.springframework.boot.context.properties.source
+      org.springframework.context
+      org.springframework.core.env
+      org.springframework.util
+    </osgi.optional.packages>
   </properties>
   <dependencies>
     <dependency>
@@ -188,11 +260,24 @@
         <artifactId>templating-maven-plugin</artifactId>
       </plugin>
       <plugin>
-        <!-- What the tests of the driver and of the server share. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
         <executions>
           <execution>
+            <!-- Joins the list of packages for the manifest, which allows no line break. -->
+            <id>osgi-imports</id>
+            <goals>
+              <goal>regex-property</goal>
+            </goals>
+            <configuration>
+              <name>osgi.optional.imports</name>
+              <value>${osgi.optional.packages}</value>
+              <regex>\s+</regex>
+              <replacement>;resolution:=optional,</replacement>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- What the tests of the driver and of the server share. -->
             <id>test-helpers</id>
             <phase>generate-test-sources</phase>
             <goals>
@@ -281,7 +366,7 @@
               <Bundle-Version>${project.version}</Bundle-Version>
               <Bundle-License>Apache-2.0</Bundle-License>
               <Export-Package>io.nextval.jdbc;version="${project.version}",io.nextval.hibernate;version="${project.version}"</Export-Package>
-              <Import-Package>${osgi.imports},${osgi.imports.flyway},${osgi.imports.hibernate},${osgi.imports.liquibase},${osgi.imports.micrometer},${osgi.imports.spring}</Import-Package>
+              <Import-Package>${osgi.imports},${osgi.optional.imports};resolution:=optional</Import-Package>
               <Require-Capability>osgi.ee;filter:="(&amp;(osgi.ee=JavaSE)(version=17))",osgi.extender;filter:="(osgi.extender=osgi.serviceloader.registrar)";resolution:=optional</Require-Capability>
               <Provide-Capability>osgi.serviceloader;osgi.serviceloader="java.sql.Driver";register:="io.nextval.jdbc.NextvalDriver"</Provide-Capability>
             </manifestEntries>
