@@ -155,7 +155,9 @@ final class ClientModel {
             assertThat(answer).isEqualTo(first);
             retries++;
         } else if (!answer.equals(Answers.MOVED) && !answer.equals(Answers.BUSY)) {
-            assertThat(answer).isNotEqualTo(Answers.EXPIRED).isNotEqualTo(ClientRefusals.ACKNOWLEDGED);
+            assertThat(answer)
+                    .isNotEqualTo(Answers.EXPIRED)
+                    .isNotEqualTo(ClientRefusals.ACKNOWLEDGED);
             firstAnswers.put(new Call(registration, ticket.call()), answer);
             return true;
         }

@@ -75,9 +75,7 @@ final class Checks {
                                                 != after.voters().contains(node.peer))
                         .count();
         String change = "group " + group.number + ": " + before + " becomes " + after;
-        require(
-                before.stable() && changed <= 1,
-                "more than one vote changes at once in " + change);
+        require(before.stable() && changed <= 1, "more than one vote changes at once in " + change);
         require(after.voters().contains(leader.peer), "the leader loses its vote in " + change);
         require(
                 after.voters().stream().allMatch(before::has),
