@@ -91,6 +91,20 @@ final class StockTest {
     }
 
     @Test
+    void droppingTheSurplusOfAPartlyUsedRunRepeatsNoValue() {
+        stock.add(new Granted(7, 1, 1_000, 1, null));
+        for (int used = 0; used < 900; used++) {
+            assertThat(stock.take(now)).isNotNull();
+        }
+        now += 2 * WINDOW;
+
+        stock.dropSurplus(1, now);
+
+        assertThat(stock.size()).isEqualTo(2);
+        assertThat(requireNonNull(stock.take(now)).first()).isEqualTo(999);
+    }
+
+    @Test
     void aDiscardedStockStartsSmall() {
         for (int i = 0; i < 10_000; i++) {
             take(100_000, 50);

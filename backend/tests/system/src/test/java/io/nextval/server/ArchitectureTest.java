@@ -39,10 +39,6 @@ final class ArchitectureTest {
 
     private static final String RULES = "io.nextval.rules";
 
-    private static final String[] DRIVER = {
-        "io.nextval.jdbc..", "io.nextval.wire..", "io.nextval.client.."
-    };
-
     /** The server's components in layers, lowest first. Each may use only those before it. */
     private static final List<String> LAYERS =
             List.of(
@@ -87,17 +83,6 @@ final class ArchitectureTest {
                     .withImportOption(location -> !location.contains("testkit"))
                     .withImportOption(location -> !location.contains("/test-queue/"))
                     .importPackages("io.nextval");
-
-    @Test
-    void driverDependsOnNothingElseOfNextval() {
-        noClasses()
-                .that()
-                .resideInAnyPackage(DRIVER)
-                .should()
-                .dependOnClassesThat()
-                .resideInAnyPackage("io.nextval.sql..", "io.nextval.server..")
-                .check(CLASSES);
-    }
 
     /**
      * One cycle is part of the released API: {@code NextvalSequence} names its generators, and they

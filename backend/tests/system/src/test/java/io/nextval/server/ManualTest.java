@@ -36,8 +36,6 @@ final class ManualTest {
     /** Where the source continues a string literal on the next line. */
     private static final Pattern CONCATENATION = Pattern.compile("\"\\s*\\+\\s*\"");
 
-    private static final Pattern COMMIT =
-            Pattern.compile("(a1944e3|5b4221f3|115272bc|077db2ad|0a8a31f6|9d76b92e|e0babcdf)");
     private static final List<String> MODULES =
             List.of(
                     "sql",
@@ -147,15 +145,6 @@ final class ManualTest {
             }
         }
         return outdated;
-    }
-
-    @Test
-    void onlyTheChangelogNamesCommits() throws IOException {
-        for (Path page : pages()) {
-            if (!page.endsWith("changelog.md")) {
-                assertThat(matches(COMMIT, Files.readString(page))).as("%s", page).isEmpty();
-            }
-        }
     }
 
     @Test

@@ -267,12 +267,15 @@ final class KeyedGuarantee {
         boolean wasSummarized =
                 world.cluster.summarized().stream().anyMatch(each -> each.key().equals(gap.key()));
         UUID key = RowKey.uuidOf(gap.key());
-        // Without a row, no instance knows whose number it is, and only the audit reports it.
+        // Without a row, no instance knows whose number it is. The audit reports such a gap: see
+        // KeyedDocumentsIT#anOpenNumberWhoseKeyIsOnNoRowIsADiscrepancy.
         if (world.databases.stream()
                 .flatMap(database -> database.rows().values().stream())
                 .anyMatch(row -> row.key().equals(key))) {
             assertThat(reportedOpen).as("the reported open numbers").contains(gap.code());
             count("gap: reported", gap.code());
+        } else {
+            count("gap: left to the audit", gap.code());
         }
         assertThat(world.isHarmless() && !wasSummarized)
                 .as("%s is a gap without a cause", gap)

@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 
 /** See "The numbering's simulation" in {@code docs/internals/harnesses.md}. */
 @Timeout(1800)
+@Tag("sized")
 final class NumberingSimulationTest {
     private static final long FIRST = Long.getLong("nextval.seed", 0);
     private static final int RUNS =

@@ -118,7 +118,6 @@ class PartsTest {
                 .containsExactly(
                         "eachCommandDoesWhatThePageSays: it is in a later part",
                         "upgradesFromOlderReleases: it is in a later part",
-                        "theGuaranteesHold: it is in a later part",
                         "renamed: no module that CI builds has it",
                         "write: it is not a test",
                         "measures: CI runs no class of this kind");

@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The planted bugs still apply to the sources, so planted-bugs.sh can run them. */
+/** The planted bugs still apply to the sources, so their script can run them. */
 @Timeout(60)
 class PlantedBugsTest {
     private static final Path ROOT = SourceTree.ROOT;
@@ -52,6 +52,7 @@ class PlantedBugsTest {
         for (String module :
                 List.of(
                         "backend/tests/system",
+                        "backend/tests/invoices",
                         "backend/state-machine",
                         "backend/server",
                         "backend/cli",

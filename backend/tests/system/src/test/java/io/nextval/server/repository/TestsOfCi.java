@@ -138,9 +138,7 @@ final class TestsOfCi {
         if (annotations.matches("(?s).*@Disabled\\b.*")) {
             return Optional.of("it is disabled");
         }
-        if (type.endsWith("Soak")
-                || excludedTags.stream()
-                        .anyMatch(tag -> annotations.contains("@Tag(\"" + tag + "\")"))) {
+        if (excludedTags.stream().anyMatch(tag -> annotations.contains("@Tag(\"" + tag + "\")"))) {
             return Optional.of(LATER_PART);
         }
         for (String skip : allowedSkips) {

@@ -10,6 +10,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.sql.SQLException;
 import java.time.Duration;
@@ -70,6 +72,27 @@ final class KeyedDocumentsIT extends InvoiceDrill {
                 .contains(
                         "(id=1) has its key, and has lost the number",
                         "(id=2) has its key, and waits for it");
+    }
+
+    /** The numbering cannot report these gaps, and its simulation relies on the audit for them. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "DELETE FROM invoice WHERE id = 2",
+                "UPDATE invoice SET token = '00000000-0000-4000-8000-00000000ffff' WHERE id = 2"
+            })
+    void anOpenNumberWhoseKeyIsOnNoRowIsADiscrepancy(String loss) throws Exception {
+        insert(1);
+        drill.number();
+        insert(2);
+        assertThat(draw(key(2))).isEqualTo("INV-2026-2");
+        db(loss);
+        insert(3);
+        drill.number();
+
+        assertThat(drill.audit(1))
+                .contains("discrepancies: 1.", "no row has it")
+                .containsPattern("old open number +INV-2026-2 ");
     }
 
     @Test

@@ -62,6 +62,7 @@ import java.util.stream.Stream;
  */
 @Timeout(300)
 @Tag("thorough")
+@Tag("sized")
 final class GeneratedRestoreIT {
 
     private static final long SEED = Long.getLong("nextval.seed", 1);
