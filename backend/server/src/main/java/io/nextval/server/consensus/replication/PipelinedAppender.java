@@ -20,7 +20,6 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.statemachine.SnapshotInfo;
-import org.apache.ratis.util.Timestamp;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,10 +27,7 @@ import org.slf4j.event.Level;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.ArrayDeque;
 import java.util.Comparator;
-import java.util.Deque;
-import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -69,7 +65,8 @@ import java.util.concurrent.atomic.AtomicLong;
  *
  * <p><b>Commit index.</b> The next request with entries carries it. If there is none for {@link
  * #COMMIT_PUSH_MILLIS}, it is sent alone. So a follower applies committed entries soon, and under
- * load the commit index costs no extra request.
+ * load the commit index costs no extra request. It is sent again only if the request fails, or if
+ * the reply reports a lower index: see {@link PendingRequests#needsRequestFor}.
  *
  * <p><b>A busy group.</b> When several groups share the processors, each group's entries are
  * several milliseconds apart, and both delays would expire after nearly every entry. So both are
@@ -101,9 +98,6 @@ final class PipelinedAppender extends LogAppenderBase {
     /** The longest interval between two messages to a follower, not counting the wait above. */
     private static final long HEARTBEAT_MILLIS = RaftTiming.millis(250);
 
-    /** A request in flight; {@code firstIndex} is -1 if it has no entries. */
-    private record Pending(long callId, long firstIndex, Timestamp sent) {}
-
     private final LogRateLimiter gate = new LogRateLimiter();
     private final PeerConnection connection;
 
@@ -113,8 +107,7 @@ final class PipelinedAppender extends LogAppenderBase {
     private final long timeoutMillis;
     private final AtomicLong callIds = new AtomicLong();
     private final AtomicBoolean pumping = new AtomicBoolean();
-    private final Deque<Pending> pending = new ArrayDeque<>();
-    private int pendingEntries;
+    private final PendingRequests pending = new PendingRequests();
     private boolean probing = true;
 
     /** Confined to the event loop, like the next four fields. */
@@ -161,7 +154,7 @@ final class PipelinedAppender extends LogAppenderBase {
 
     @Override
     public synchronized boolean hasPendingDataRequests() {
-        return pendingEntries > 0;
+        return pending.withEntries() > 0;
     }
 
     /**
@@ -285,13 +278,19 @@ final class PipelinedAppender extends LogAppenderBase {
         boolean quiet = getFollower().getLastRpcSendTime().elapsedTimeMs() >= commitPushMillis();
         try {
             if (commitOutdated && quiet && !hasAppendEntries() && connection.worthTrying()) {
-                send(true);
+                sendCommitIndex(committed);
             }
         } catch (RaftLogIOException | RuntimeException e) {
             logFailure("the commit index", e);
         }
         if (open || commitOutdated) {
             scheduleCommitCheck();
+        }
+    }
+
+    private synchronized void sendCommitIndex(long committed) throws RaftLogIOException {
+        if (pending.needsRequestFor(committed)) {
+            send(true);
         }
     }
 
@@ -305,7 +304,8 @@ final class PipelinedAppender extends LogAppenderBase {
 
     /** Sends one request, if there is something to send and the limit on requests allows it. */
     private synchronized boolean send(boolean withoutEntries) throws RaftLogIOException {
-        boolean full = pendingEntries >= PENDING_MAX || (probing && pendingEntries > 0);
+        boolean full =
+                pending.withEntries() >= PENDING_MAX || (probing && pending.withEntries() > 0);
         if (full && !withoutEntries) {
             return false;
         }
@@ -316,10 +316,8 @@ final class PipelinedAppender extends LogAppenderBase {
         }
         resetHeartbeatTrigger();
         int entries = request.getEntriesCount();
-        long first = entries == 0 ? -1 : request.getEntries(0).getIndex();
-        pending.add(new Pending(callId, first, Timestamp.currentTime()));
+        pending.add(callId, request);
         if (entries > 0) {
-            pendingEntries++;
             getFollower().increaseNextIndex(request.getEntries(entries - 1).getIndex() + 1);
         }
         getFollower().updateLastRpcSendTime(entries == 0);
@@ -338,7 +336,7 @@ final class PipelinedAppender extends LogAppenderBase {
             if (entries.isEmpty() || mustWait()) {
                 return null;
             }
-        } else if (pendingEntries > 0) {
+        } else if (pending.withEntries() > 0) {
             previous = null; // the follower may not have that entry yet
         }
         // This throws if the term has changed, after which the log may have been truncated.
@@ -384,7 +382,7 @@ final class PipelinedAppender extends LogAppenderBase {
     }
 
     private synchronized boolean hasUnanswered(long millis) {
-        return !pending.isEmpty() && pending.element().sent.elapsedTimeMs() > millis;
+        return pending.hasOlderThan(millis);
     }
 
     private void sendWhatIsDue() throws IOException {
@@ -438,13 +436,16 @@ final class PipelinedAppender extends LogAppenderBase {
     }
 
     private void onReply(long callId, AppendEntriesReplyProto reply) {
-        Pending request = remove(callId);
+        PendingRequests.Request request;
+        synchronized (this) {
+            request = pending.remove(callId);
+        }
         if (isImpossible(reply)) {
             return;
         }
         FollowerInfo follower = getFollower();
         if (request != null) {
-            follower.updateLastRespondedAppendEntriesSendTime(request.sent);
+            follower.updateLastRespondedAppendEntriesSendTime(request.sent());
         }
         follower.updateLastRpcResponseTime();
         switch (reply.getResult()) {
@@ -453,7 +454,7 @@ final class PipelinedAppender extends LogAppenderBase {
                     probing = false;
                 }
                 getLeaderState().onFollowerCommitIndex(follower, reply.getFollowerCommit());
-                if (request != null && request.firstIndex >= 0) {
+                if (request != null && request.firstIndex() >= 0) {
                     spare = reply.getMatchIndex() <= getRaftLog().getLastCommittedIndex();
                 }
                 raiseMatchIndex(reply.getMatchIndex());
@@ -470,7 +471,7 @@ final class PipelinedAppender extends LogAppenderBase {
                 getLeaderState().onFollowerCommitIndex(follower, reply.getFollowerCommit());
                 raiseMatchIndex(reply.getFollowerCommit());
                 if (request != null) {
-                    startAgainAt(nextIndexAfterRefusal(request.firstIndex, reply.getNextIndex()));
+                    startAgainAt(nextIndexAfterRefusal(request.firstIndex(), reply.getNextIndex()));
                 }
             }
             default -> LOG.warn("{}: unexpected answer {}", this, reply.getResult());
@@ -533,24 +534,17 @@ final class PipelinedAppender extends LogAppenderBase {
         if (DiskWatch.isRefusal(cause)) {
             logs.refusedBy(getFollowerId());
         }
-        Pending first = null;
         boolean repeated;
         synchronized (this) {
             repeated = probing;
-            boolean known = pending.stream().anyMatch(p -> p.callId == callId);
-            if (!known) {
+            if (!pending.contains(callId)) {
                 return;
             }
-            for (Pending p : pending) {
-                if (p.firstIndex >= 0) {
-                    first = p;
-                    break;
-                }
-            }
-            if (first == null) {
+            long first = pending.firstIndex();
+            if (first < 0) {
                 forget();
             } else {
-                startAgainAt(Math.max(first.firstIndex, getFollower().getMatchIndex() + 1));
+                startAgainAt(Math.max(first, getFollower().getMatchIndex() + 1));
             }
         }
         LOG.debug("{}: {}; {}", this, cause.toString(), progress());
@@ -567,7 +561,7 @@ final class PipelinedAppender extends LogAppenderBase {
                 + ", next "
                 + getFollower().getNextIndex()
                 + ", "
-                + pendingEntries
+                + pending.withEntries()
                 + " under way"
                 + (probing ? ", probing" : "");
     }
@@ -579,22 +573,6 @@ final class PipelinedAppender extends LogAppenderBase {
 
     private void forget() {
         pending.clear();
-        pendingEntries = 0;
         probing = true;
-    }
-
-    /** Removes a request from {@code pending}; null if it was already abandoned. */
-    private synchronized @Nullable Pending remove(long callId) {
-        for (Iterator<Pending> i = pending.iterator(); i.hasNext(); ) {
-            Pending p = i.next();
-            if (p.callId == callId) {
-                i.remove();
-                if (p.firstIndex >= 0) {
-                    pendingEntries--;
-                }
-                return p;
-            }
-        }
-        return null;
     }
 }

@@ -66,6 +66,9 @@ public final class PlayedFollower implements Closeable {
     private final ServerSocket port = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
     private final BlockingQueue<Request> arrived = new LinkedBlockingQueue<>();
 
+    /** The commit indexes of the requests without entries that were left unanswered. */
+    private final BlockingQueue<Long> held = new LinkedBlockingQueue<>();
+
     /** The requests that {@link #next} has returned and the test has not answered. */
     private final List<Request> open = new ArrayList<>();
 
@@ -75,6 +78,7 @@ public final class PlayedFollower implements Closeable {
     private volatile @Nullable Socket connection;
     private volatile boolean keepsVote;
     private volatile boolean confirmsAll;
+    private volatile boolean holdsHeartbeats;
     private volatile long term;
     private volatile RaftConfigurationProto snapshotConfiguration =
             RaftConfigurationProto.getDefaultInstance();
@@ -101,6 +105,23 @@ public final class PlayedFollower implements Closeable {
     public PlayedFollower confirmAll() {
         confirmsAll = true;
         return this;
+    }
+
+    /** From now on, leaves requests without entries unanswered, as if it were far away. */
+    public void holdHeartbeats() {
+        holdsHeartbeats = true;
+    }
+
+    /** Waits for the next unanswered request without entries that has this commit index. */
+    public void awaitCommitIndex(long index) throws InterruptedException {
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(LIMIT_SECONDS);
+        Long next;
+        do {
+            next = held.poll(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+            if (next == null) {
+                throw new AssertionError("no request has the commit index " + index);
+            }
+        } while (next != index);
     }
 
     /** From now on, refuses leaders of earlier terms. */
@@ -166,6 +187,11 @@ public final class PlayedFollower implements Closeable {
         } else {
             answer(request, AppendResult.SUCCESS, last, last + 1, confirmed);
         }
+    }
+
+    /** As {@link #confirm}, but reports that entry as not committed yet. */
+    public void confirmUncommitted(long last) throws IOException {
+        answer(take(last), AppendResult.SUCCESS, last, last + 1, last - 1);
     }
 
     /** Refuses the request that ends with entry {@code last}, and asks for entry {@code wanted}. */
@@ -256,6 +282,8 @@ public final class PlayedFollower implements Closeable {
                     Math.max(0, Math.min(has, entries.getLeaderCommit())));
         } else if (count > 0) {
             arrived.add(request);
+        } else if (holdsHeartbeats) {
+            held.add(entries.getLeaderCommit());
         } else {
             long committed = Math.min(entries.getLeaderCommit(), confirmed);
             answer(request, AppendResult.SUCCESS, -1, 0, Math.max(0, committed));
