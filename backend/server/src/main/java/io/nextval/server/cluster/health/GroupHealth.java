@@ -14,6 +14,7 @@ import java.util.Set;
  * @param keepsUp whether this node has applied nearly all that is committed
  * @param followers empty unless this node leads
  * @param tenured whether this node has led for {@link Timing#TENURE}
+ * @param replacesLostLeader whether this node leads, and the previous leader does not follow it
  * @param load the moving average of its commands per second
  * @param latestLoad the same in the last second
  */
@@ -24,6 +25,7 @@ public record GroupHealth(
         boolean keepsUp,
         Followers followers,
         boolean tenured,
+        boolean replacesLostLeader,
         double load,
         double latestLoad,
         SlotWeights traffic,

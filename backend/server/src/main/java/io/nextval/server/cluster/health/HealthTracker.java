@@ -56,6 +56,10 @@ public final class HealthTracker {
     private final long replaceVoterNanos;
     private final Map<String, Heard> heard = new HashMap<>();
     private final Map<Integer, Leadership> leaderships = new HashMap<>();
+
+    /** For each group, the other node that was last seen to lead it. */
+    private final Map<Integer, String> otherLeaders = new HashMap<>();
+
     private final List<GroupLoad> loads = new ArrayList<>();
     private final List<TrafficMeter> meters = new ArrayList<>();
     private final Fault slow = new Fault();
@@ -127,6 +131,7 @@ public final class HealthTracker {
         load.observe(replica.counts().commands(), replica.keepsUp(), nowNanos);
         GroupHealth.Followers followers = GroupHealth.Followers.NONE;
         boolean tenured = false;
+        boolean replacesLostLeader = false;
         String leader = replica.leader().equals(self) ? "" : replica.leader();
         if (replica.leading()) {
             Leadership leadership = leaderships.get(number);
@@ -143,7 +148,11 @@ public final class HealthTracker {
             peers.removeIf(peer -> PeerIds.node(peer).equals(self));
             followers = leadership.detector().observe(peers, replica.following(), nowNanos);
             tenured = nowNanos - leadership.sinceNanos() >= Timing.TENURE;
+            String previous = otherLeaders.get(number);
+            replacesLostLeader = previous != null && !replica.following().contains(previous);
             leader = self;
+        } else if (!leader.isEmpty()) {
+            otherLeaders.put(number, leader);
         }
         return new GroupHealth(
                 number,
@@ -152,6 +161,7 @@ public final class HealthTracker {
                 replica.keepsUp(),
                 followers,
                 tenured,
+                replacesLostLeader,
                 load.smoothed(),
                 load.latest(),
                 meters.get(number).observe(replica, load.smoothed(), nowNanos),

@@ -82,7 +82,11 @@ final class LeaderRules {
         String best = best(others, group);
         Rank rank = rank(best, group);
         if (own.yieldsTo(rank)) {
-            return transfer(group, best, own.decidingFlaw(rank).of(self), own.hasUrgentFlaw());
+            Flaw flaw = own.decidingFlaw(rank);
+            // An election ignores zones, so its winner corrects that at once. The tenure keeps a
+            // group from bouncing back to the previous leader, which cannot take it in this case.
+            boolean early = flaw == Flaw.OUTSIDE_ZONE && group.replacesLostLeader();
+            return transfer(group, best, flaw.of(self), own.hasUrgentFlaw(), early);
         }
         Optional<Action> blocked = withoutBetterVoter(group, own.worstFlaw(), others);
         return own.hasUrgentFlaw()
@@ -112,7 +116,7 @@ final class LeaderRules {
             boolean canLead = rank.isAtLeastAsGoodAs(own);
             String obstacle = canLead ? doubtOfPreference() : rank.worstFlaw().of(preferred);
             if (obstacle.isEmpty()) {
-                return transfer(group, preferred, reason, false);
+                return transfer(group, preferred, reason);
             }
             waiting = blocked(group, "transfer leadership to " + preferred, reason, obstacle);
             if (!canLead
@@ -126,7 +130,7 @@ final class LeaderRules {
                                 .toList();
                 if (!fewer.isEmpty()) {
                     String target = best(fewer, group);
-                    return transfer(group, target, "node " + target + " leads fewer groups", false);
+                    return transfer(group, target, "node " + target + " leads fewer groups");
                 }
             }
         }
@@ -134,10 +138,7 @@ final class LeaderRules {
             if (rank(route.target(), health.groups().get(route.group())).isAtLeastAsGoodAs(own)) {
                 return route.group() == group.number()
                         ? transfer(
-                                group,
-                                route.target(),
-                                "node " + route.target() + " has less load",
-                                false)
+                                group, route.target(), "node " + route.target() + " has less load")
                         : waiting;
             }
         }
@@ -180,13 +181,20 @@ final class LeaderRules {
                         "the group has no voter in zone " + catalog.leaderZone());
     }
 
+    private Optional<Action> transfer(GroupHealth group, String target, String reason) {
+        return transfer(group, target, reason, /* urgent= */ false, /* early= */ false);
+    }
+
+    /**
+     * @param early whether a transfer that is not urgent may start within this leader's tenure
+     */
     private Optional<Action> transfer(
-            GroupHealth group, String target, String reason, boolean urgent) {
+            GroupHealth group, String target, String reason, boolean urgent, boolean early) {
         String text = "transfer leadership to " + target;
         if (!urgent && health.catalog().leader().isEmpty()) {
             // Nodes with different versions of the catalog might hand the group back and forth.
             return blocked(group, text, reason, "the catalog has no leader");
-        } else if (!urgent && !group.tenured()) {
+        } else if (!urgent && !early && !group.tenured()) {
             return blocked(group, text, reason, "the group has just changed its leader");
         }
         leaders.set(group.number(), target);

@@ -76,6 +76,7 @@ final class TranscriptCluster {
             """
             leader=
             tenured=yes        its leader has led for 3 seconds
+            lost-leader=no     its previous leader does not follow the present one
             voters=
             learners=
             settled=yes        its configuration is committed
@@ -195,6 +196,7 @@ final class TranscriptCluster {
                         followers(group, node -> node.is("dead")),
                         followers(group, node -> node.is("probation"))),
                 group.is("tenured"),
+                group.is("lost-leader"),
                 group.number("load"),
                 group.number("load"),
                 group.weights("calls"),

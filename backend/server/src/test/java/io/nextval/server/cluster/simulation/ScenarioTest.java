@@ -132,6 +132,22 @@ final class ScenarioTest {
         assertThat(cluster.leaders()).containsOnly("n3");
     }
 
+    @RepeatedTest(SEEDS)
+    void theLeadersReturnToTheirZoneAtOnceAfterAnElectionOutsideIt() {
+        SimulatedCluster cluster = cluster("aab", 1);
+        cluster.clients.alterCluster(ticket -> new SetLeaderZoneCommand(ticket, "a"));
+        cluster.run(30);
+        String killed = cluster.leaders().get(1);
+        String survivor = killed.equals("n1") ? "n2" : "n1";
+
+        cluster.node(killed).kill();
+        cluster.disturb(killed + " is killed");
+        cluster.groups.get(1).lead(cluster.node("n3"));
+        cluster.run(2);
+
+        assertThat(cluster.leaders().get(1)).isEqualTo(survivor);
+    }
+
     /** The same node leads both groups. */
     @RepeatedTest(SEEDS)
     void anUrgentTransferDoesNotWaitForAnotherGroup() {
