@@ -54,6 +54,10 @@ enum Metric {
             "group, node",
             "1 if the leader has recently heard from `node`, otherwise 0."
                     + " Reported by the leader only."),
+    PEER_ROUND_TRIP_SECONDS(
+            Type.GAUGE,
+            "node",
+            "Shortest network round trip to `node` in the last 5 seconds. Absent while `node` does not answer."),
     CONSISTENCY_PROBLEMS(
             Type.GAUGE,
             "kind",

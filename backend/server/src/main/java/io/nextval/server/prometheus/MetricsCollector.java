@@ -123,6 +123,12 @@ record MetricsCollector(
             LOG.debug("cannot read the disk usage", e);
         }
         families.gauge(Metric.CLOCK_OFFSET_SECONDS, view.clock().aheadMillis() / 1e3);
+        view.others()
+                .roundTrips()
+                .nanosByNode(System.nanoTime())
+                .forEach(
+                        (node, nanos) ->
+                                families.gauge(Metric.PEER_ROUND_TRIP_SECONDS, nanos / 1e9, node));
         long ends = certificateEnds.getAsLong();
         if (ends != 0) {
             families.gauge(Metric.CERTIFICATE_EXPIRY_TIMESTAMP_SECONDS, ends);

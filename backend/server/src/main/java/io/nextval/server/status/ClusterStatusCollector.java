@@ -224,7 +224,9 @@ public final class ClusterStatusCollector implements AutoCloseable {
             behind = Math.max(behind, replica.behind(id));
             votes |= replica.members().contains(id);
         }
-        return new NodeReport(node, heard.up(), !votes, behind, heard.nodeStatus());
+        long roundTripNanos =
+                view.others().roundTrips().nanosByNode(System.nanoTime()).getOrDefault(id, -1L);
+        return new NodeReport(node, heard.up(), !votes, behind, roundTripNanos, heard.nodeStatus());
     }
 
     private GroupReport group(GroupReplica replica, Map<String, Response> heard, int slots) {

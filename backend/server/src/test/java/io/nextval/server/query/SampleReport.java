@@ -85,7 +85,13 @@ final class SampleReport {
 
     private static NodeReport node(String id, boolean up, @Nullable NodeStatus nodeStatus) {
         NodeRecord record = new NodeRecord(id, new UUID(0, 1), "h:7651", "h", 7650, "");
-        return new NodeReport(new KnownNode(record, false, "", false, 1), up, false, 0, nodeStatus);
+        return new NodeReport(
+                new KnownNode(record, false, "", false, 1),
+                up,
+                false,
+                0,
+                up && nodeStatus == null ? 80_250_000 : -1,
+                nodeStatus);
     }
 
     /** All calls took between 800 microseconds and a millisecond. */

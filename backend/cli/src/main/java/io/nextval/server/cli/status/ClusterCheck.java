@@ -255,7 +255,7 @@ final class ClusterCheck {
                 node.behind(),
                 node.reports() || heardByOthers
                         ? node.activity()
-                        : new Activity(version, null, null, null, null, null),
+                        : new Activity(version, null, null, null, null, null, null),
                 heardByOthers ? failure : "");
     }
 

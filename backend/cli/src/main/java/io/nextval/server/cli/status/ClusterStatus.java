@@ -151,6 +151,8 @@ public record ClusterStatus(
      * The metrics that a node reports about itself.
      *
      * @param rates null for a node of an older release, which reports only its version
+     * @param roundTrip the network's round trip in milliseconds from the node that responded; null
+     *     for that node itself, or if unknown
      */
     public record Activity(
             String version,
@@ -158,7 +160,8 @@ public record ClusterStatus(
             @Nullable Long connections,
             @Nullable Long diskFree,
             @Nullable Long diskSize,
-            @Nullable Instant certificateEnds) {}
+            @Nullable Instant certificateEnds,
+            @Nullable BigDecimal roundTrip) {}
 
     /**
      * A node's current throughput per second, and its latency.

@@ -90,6 +90,7 @@ public final class StatusJson {
         fields.put("disk_free", activity == null ? null : activity.diskFree());
         fields.put("disk_size", activity == null ? null : activity.diskSize());
         fields.put("certificate_ends", activity == null ? null : activity.certificateEnds());
+        fields.put("round_trip_ms", activity == null ? null : activity.roundTrip());
         fields.put("unreachable_from_here", nullIfEmpty(node.unreachable()));
         return fields;
     }

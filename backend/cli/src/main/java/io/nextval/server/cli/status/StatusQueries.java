@@ -224,7 +224,8 @@ public final class StatusQueries {
                 number(r, "connections"),
                 number(r, "disk_free"),
                 number(r, "disk_size"),
-                ends == null ? null : ends.toInstant());
+                ends == null ? null : ends.toInstant(),
+                has(r, "round_trip_ms") ? r.getBigDecimal("round_trip_ms") : null); // since 0.8.0
     }
 
     private List<Group> groups(boolean tells) throws SQLException {

@@ -134,7 +134,8 @@ public final class StatusText {
                         .number("numbers/s", 0)
                         .number("p50 ms", 2)
                         .number("p99 ms", 1)
-                        .number("clients", 3);
+                        .number("clients", 3)
+                        .number("rtt ms", 4);
         for (Node node : status.nodes()) {
             List<String> row = new ArrayList<>(List.of(node.id(), node.address(), state(node)));
             Activity activity = node.activity();
@@ -144,6 +145,7 @@ public final class StatusText {
                 row.add(millis(rates.median()));
                 row.add(millis(rates.p99()));
                 row.add(String.valueOf(activity.connections()));
+                row.add(millis(activity.roundTrip()));
             }
             table.row(row);
         }

@@ -33,7 +33,13 @@ final class Examples {
                         idle ? null : new BigDecimal("13.107"));
         Activity activity =
                 new Activity(
-                        "0.1.0", rates, 12L, 1L << 40, 1L << 41, Instant.ofEpochSecond(1 << 30));
+                        "0.1.0",
+                        rates,
+                        12L,
+                        1L << 40,
+                        1L << 41,
+                        Instant.ofEpochSecond(1 << 30),
+                        id.equals("n1") ? null : new BigDecimal("80.250"));
         return new Node(id, address(id), "", zone, false, false, 0L, activity);
     }
 
@@ -42,7 +48,7 @@ final class Examples {
     }
 
     static Node learner(String id, long behind, boolean leaving) {
-        Activity activity = new Activity("0.1.0", null, null, null, null, null);
+        Activity activity = new Activity("0.1.0", null, null, null, null, null, null);
         return new Node(id, address(id), "", "", true, leaving, behind, activity);
     }
 

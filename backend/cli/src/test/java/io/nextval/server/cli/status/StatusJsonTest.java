@@ -29,9 +29,10 @@ class StatusJsonTest {
                                 + " \"numbers_per_second\": 12345.6, \"calls_per_second\": 1234.5,"
                                 + " \"median_ms\": 0.812, \"p99_ms\": 13.107, \"connections\": 12,"
                                 + " \"disk_free\": 1099511627776, \"disk_size\": 2199023255552,"
-                                + " \"certificate_ends\": \"2004-01-10T13:37:04Z\", \"unreachable_from_here\": null}")
+                                + " \"certificate_ends\": \"2004-01-10T13:37:04Z\", \"round_trip_ms\": null, \"unreachable_from_here\": null}")
                 .contains(
                         "\"silence\": \"Connection refused\"",
+                        "\"round_trip_ms\": 80.250",
                         "{\"group_id\": 1, \"slots\": 4096, \"leader\": \"n1\","
                                 + " \"numbers_per_second\": 12345.6, \"members\": [{\"node\":"
                                 + " \"n1\", \"role\": \"leader\", \"behind\": 0,"

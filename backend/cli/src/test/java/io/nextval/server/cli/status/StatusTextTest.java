@@ -34,10 +34,10 @@ class StatusTextTest {
                         cluster 7862a40b-86b2-47ab-b892-7a892ffcc47d, seen by node n1
                         12,346 numbers/s, 1,235 calls/s
 
-                        node  address   state                         numbers/s  p50 ms  p99 ms  clients
-                        n1    db1:7650  up, version 0.1.0, zone east     12,346    0.81      13       12
+                        node  address   state                         numbers/s  p50 ms  p99 ms  clients  rtt ms
+                        n1    db1:7650  up, version 0.1.0, zone east     12,346    0.81      13       12       -
                         n2    db2:7650  no answer: Connection refused, zone west
-                        n3    db3:7650  up, version 0.1.0, zone west          0       -       -       12
+                        n3    db3:7650  up, version 0.1.0, zone west          0       -       -       12      80
                         n4    db4:7650  up, version 0.1.0, learner, 48,211 entries behind
 
                         group    slots  leader  members   numbers/s  behind

@@ -110,6 +110,7 @@ public final class HeartbeatExchange {
     }
 
     private CompletableFuture<Timed> ask(String node, ClusterHealth health) {
+        long askedNanos = loop.nanos();
         return question(node, PeerStatusExchange.HEARTBEAT)
                 .thenCompose(
                         text -> {
@@ -119,7 +120,9 @@ public final class HeartbeatExchange {
                                 older.add(node);
                                 return askOlder(node, health);
                             }
-                            return CompletableFuture.completedFuture(decode(node, text));
+                            Timed answer = decode(node, text);
+                            others.roundTrips().answered(node, askedNanos, loop.nanos());
+                            return CompletableFuture.completedFuture(answer);
                         });
     }
 

@@ -54,6 +54,7 @@ public final class PeerStatusExchange implements AutoCloseable {
     private final Supplier<Map<String, HostPort>> nodes;
     private final ServerTls tls;
     private final Map<String, Supplier<String>> suppliers = new ConcurrentHashMap<>();
+    private final RoundTrips roundTrips = new RoundTrips();
     private @Nullable PeerClient client;
     private Map<String, HostPort> known = Map.of();
 
@@ -70,6 +71,11 @@ public final class PeerStatusExchange implements AutoCloseable {
     /** Registers the supplier of this node's answer to a request. The supplier must be fast. */
     public void answerWith(String question, Supplier<String> text) {
         suppliers.put(question, text);
+    }
+
+    /** The round trips to the other nodes, as the polls for their heartbeats have measured them. */
+    public RoundTrips roundTrips() {
+        return roundTrips;
     }
 
     /** True if the text is one of the requests that this class defines. */

@@ -137,7 +137,7 @@ public enum CatalogView {
             "node text, up bool, version text, numbers_per_second numeric,"
                     + " calls_per_second numeric, median_ms numeric, p99_ms numeric,"
                     + " connections int8, disk_free int8, disk_size int8,"
-                    + " certificate_ends timestamptz"),
+                    + " certificate_ends timestamptz, round_trip_ms numeric"),
     ACTIVITY_HISTORY(
             "nextval",
             Fill.FIGURES,

@@ -83,7 +83,19 @@ final class StatusRows {
     private static @Nullable Object[] node(NodeReport node) {
         NodeStatus nodeStatus = node.nodeStatus();
         if (nodeStatus == null) {
-            return row(node.id(), node.up(), null, null, null, null, null, null, null, null, null);
+            return row(
+                    node.id(),
+                    node.up(),
+                    null,
+                    null,
+                    null,
+                    null,
+                    null,
+                    null,
+                    null,
+                    null,
+                    null,
+                    millis(node.roundTripNanos()));
         }
         Rates now = nodeStatus.now();
         return row(
@@ -99,7 +111,8 @@ final class StatusRows {
                 known(nodeStatus.diskSize()),
                 nodeStatus.certificateEnds() == 0
                         ? null
-                        : Instant.ofEpochSecond(nodeStatus.certificateEnds()));
+                        : Instant.ofEpochSecond(nodeStatus.certificateEnds()),
+                millis(node.roundTripNanos()));
     }
 
     private static @Nullable Object[] second(long ago, ActivitySecond second) {

@@ -97,7 +97,11 @@ class ActivityIT {
                             },
                             List.of("leader")::equals);
 
+            awaitRoundTripsTo(connection, "n2", "n3");
+            assertThat(status(first)).containsPattern("clients +rtt ms");
+
             Objects.requireNonNull(nodes.remove("n3")).close();
+            awaitRoundTripsTo(connection, "n2");
             showsTheBlockedTransfersToTheLeaderZone(connection, first);
 
             Objects.requireNonNull(nodes.remove("n2")).close();
@@ -117,6 +121,13 @@ class ActivityIT {
             assertThat(Duration.ofNanos(System.nanoTime() - asked)).isLessThan(LIMIT.dividedBy(9));
             assertThat(status(first)).contains("the leader zone is east");
         }
+    }
+
+    private static void awaitRoundTripsTo(Connection connection, String... peers) {
+        String sql = "SELECT node FROM nextval.activity WHERE round_trip_ms > 0 ORDER BY 1";
+        await("the round trips are known")
+                .atMost(LIMIT)
+                .until(() -> rows(connection, sql), List.of(peers)::equals);
     }
 
     /** The only node in zone east is down. */
