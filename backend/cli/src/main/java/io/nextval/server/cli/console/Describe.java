@@ -17,6 +17,11 @@ final class Describe {
                     + " last_value AS \"Last value\""
                     + FROM;
 
+    private static final String LIST_WITH_COMMENTS =
+            "SELECT schema AS \"Schema\", name AS \"Name\", data_type AS \"Type\","
+                    + " last_value AS \"Last value\", comment AS \"Description\""
+                    + " FROM nextval.sequences WHERE ";
+
     private static final String ONE =
             "SELECT data_type AS \"Type\", start_value AS \"Start\", min_value AS \"Minimum\","
                     + " max_value AS \"Maximum\", increment_by AS \"Increment\","
@@ -66,6 +71,15 @@ final class Describe {
                 LIST + names.condition("schemaname", "sequencename"),
                 names.parameters(),
                 List.of("schemaname", "sequencename"),
+                " ".repeat(14) + "List of sequences");
+    }
+
+    boolean sequencesWithComments(String pattern) {
+        NamePattern names = NamePattern.parse(pattern);
+        return session.list(
+                LIST_WITH_COMMENTS + names.condition("schema", "name"),
+                names.parameters(),
+                List.of("schema", "name"),
                 " ".repeat(14) + "List of sequences");
     }
 

@@ -24,6 +24,7 @@ public final class HelpText {
 
             Sequences and schemas (PATTERN: * any text, ? any character, SCHEMA.NAME)
               \\ds [PATTERN]            list sequences
+              \\ds+ [PATTERN]           list sequences with their comments
               \\d [NAME]                describe a sequence
               \\dn [PATTERN]            list schemas
 
@@ -34,14 +35,15 @@ public final class HelpText {
             Results
               \\format [FORMAT]         set the output format: table, csv, raw-csv or json
               \\pset format FORMAT      same as \\format
-              \\pset expanded [on|off]  same as \\x
-              \\x [on|off]              toggle expanded output, with one line per column
+              \\pset expanded [MODE]    same as \\x
+              \\x [on|off|auto]         toggle expanded output, with one line per column
               \\timing [on|off]         toggle the timing of statements
               \\watch [SEC] [c=TIMES]   repeat the last statement every SEC seconds (default 2)
               \\o [FILE]                write results to FILE; without FILE, to standard output
 
             Input
               \\e [FILE] [LINE]         edit the current or last statement, or FILE, and run it
+              \\g [FILE]                run the current or last statement; write its result to FILE
               \\i FILE                  run the statements in FILE
               \\echo TEXT               print TEXT
               \\s                       show the command history

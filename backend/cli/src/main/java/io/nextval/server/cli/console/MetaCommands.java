@@ -1,6 +1,7 @@
 package io.nextval.server.cli.console;
 
 import io.nextval.server.cli.console.result.Display;
+import io.nextval.server.cli.console.result.Display.Expanded;
 import io.nextval.server.cli.console.result.OutputFormat;
 import io.nextval.server.text.TextFile;
 
@@ -14,6 +15,7 @@ import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.BooleanSupplier;
 
 /** The backslash commands, which have the names and behaviour of psql's. Not thread-safe. */
 public final class MetaCommands {
@@ -68,10 +70,13 @@ public final class MetaCommands {
     /**
      * Runs one command.
      *
-     * @param line the command, including its backslash
+     * @param text the command, including its backslash; the statement that a {@code \g} ends
+     *     follows on the next lines
      * @param where printed before an error, may be empty
      */
-    Outcome run(String line, String where) {
+    Outcome run(String text, String where) {
+        String[] lines = text.split("\n", 2);
+        String line = lines[0];
         List<String> words = MetaWords.split(line);
         String name = words.get(0);
         List<String> arguments = words.subList(1, words.size());
@@ -79,17 +84,45 @@ public final class MetaCommands {
             if (name.equals("\\q")) {
                 return Outcome.QUIT;
             }
-            boolean done = run(name, arguments, line);
+            checkNotRestricted(name, arguments);
+            boolean done =
+                    name.equals("\\g")
+                            ? go(lines.length == 1 ? last : lines[1], arguments, where)
+                            : run(name, arguments, line);
             session.output().flush();
             return done ? Outcome.DONE : Outcome.FAILED;
         } catch (IllegalArgumentException | IOException | SQLException e) {
-            String text =
+            String error =
                     e instanceof SQLException sql
                             ? SqlErrors.describe(sql)
                             : "ERROR:  " + name + ": " + reason(e);
-            session.output().printError(where + text);
+            session.output().printError(where + error);
             return Outcome.FAILED;
         }
+    }
+
+    private void checkNotRestricted(String name, List<String> arguments) {
+        if (!restricted.isEmpty()
+                && !(name.equals("\\unrestrict") && arguments.indexOf(restricted) == 0)) {
+            throw new IllegalArgumentException(
+                    "only \\unrestrict with the key of \\restrict is allowed here");
+        }
+    }
+
+    /** Runs a statement for {@code \g}, whose argument is a file for the result. */
+    private boolean go(String sql, List<String> arguments, String where) throws IOException {
+        last = sql;
+        String file = arguments.isEmpty() ? "" : arguments.get(0);
+        if (arguments.size() > 1 || file.startsWith("|") || file.startsWith("(")) {
+            throw new IllegalArgumentException(
+                    "options and pipes are not supported; allowed: [FILE]");
+        } else if (sql.isEmpty()) {
+            return true;
+        }
+        BooleanSupplier statement = () -> session.run(sql, List.of(), "", where);
+        return file.isEmpty()
+                ? statement.getAsBoolean()
+                : session.output().redirectDuring(Path.of(file), statement);
     }
 
     private boolean run(String name, List<String> arguments, String line)
@@ -98,15 +131,14 @@ public final class MetaCommands {
         Display display = session.display();
         String first = arguments.isEmpty() ? "" : arguments.get(0);
         String rest = line.substring(name.length()).strip();
-        if (!restricted.isEmpty() && !(name.equals("\\unrestrict") && first.equals(restricted))) {
-            throw new IllegalArgumentException(
-                    "only \\unrestrict with the key of \\restrict is allowed here");
-        }
         switch (name) {
             case "\\?" -> out.println(HelpText.commands());
             case "\\h", "\\help" -> out.println(HelpText.statement(rest));
             case "\\ds" -> {
                 return describe.sequences(first);
+            }
+            case "\\ds+" -> {
+                return describe.sequencesWithComments(first);
             }
             case "\\d" -> {
                 return first.isEmpty() ? describe.sequences("") : describe.sequence(first);
@@ -125,7 +157,7 @@ public final class MetaCommands {
                             "this command works only at the prompt, in the last line of the input");
             case "\\conninfo" -> printConnection(out);
             case "\\timing" -> {
-                display.timing(MetaWords.flag(first, display.timing()));
+                display.timing(MetaWords.flag(first, display.timing(), "on, off"));
                 out.println("Timing is " + onOff(display.timing()) + ".");
             }
             case "\\x" -> expanded(out, display, first);
@@ -155,8 +187,14 @@ public final class MetaCommands {
     }
 
     private void expanded(PrintWriter out, Display display, String word) {
-        display.expanded(MetaWords.flag(word, display.expanded()));
-        out.println("Expanded display is " + onOff(display.expanded()) + ".");
+        if (word.equalsIgnoreCase("auto")) {
+            display.expanded(Expanded.AUTO);
+            out.println("Expanded display is used automatically.");
+            return;
+        }
+        boolean on = MetaWords.flag(word, display.expanded() != Expanded.OFF, "on, off, auto");
+        display.expanded(on ? Expanded.ON : Expanded.OFF);
+        out.println("Expanded display is " + onOff(on) + ".");
     }
 
     private static void format(PrintWriter out, Display display, String word) {
@@ -176,7 +214,7 @@ public final class MetaCommands {
         String value = arguments.size() < 2 ? "" : arguments.get(1);
         switch (option) {
             case "" -> {
-                out.println("expanded " + onOff(display.expanded()));
+                out.println("expanded " + display.expanded());
                 out.println("format   " + display.format());
             }
             case "format" -> format(out, display, value);
@@ -246,10 +284,12 @@ public final class MetaCommands {
                 "\\dn",
                 "\\dp",
                 "\\ds",
+                "\\ds+",
                 "\\du",
                 "\\e",
                 "\\echo",
                 "\\format",
+                "\\g",
                 "\\h",
                 "\\i",
                 "\\o",

@@ -43,14 +43,14 @@ public final class MetaWords {
     }
 
     /** Parses an on/off argument; an empty one toggles the current value. */
-    static boolean flag(String word, boolean current) {
+    static boolean flag(String word, boolean current, String allowed) {
         return switch (word.toLowerCase(Locale.ROOT)) {
             case "" -> !current;
             case "on", "true", "yes", "1" -> true;
             case "off", "false", "no", "0" -> false;
             default ->
                     throw new IllegalArgumentException(
-                            "bad value '" + word + "'; allowed: on, off");
+                            "bad value '" + word + "'; allowed: " + allowed);
         };
     }
 }

@@ -7,6 +7,8 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 
 /** The destinations of the console's results and messages. Not thread-safe. */
 public final class Output implements AutoCloseable {
@@ -18,6 +20,7 @@ public final class Output implements AutoCloseable {
     private PrintWriter out;
     private PrintWriter err;
     private @Nullable PrintWriter file;
+    private IntSupplier terminalWidth = () -> 0;
     private Runnable beforePrinting = () -> {};
 
     /**
@@ -68,8 +71,10 @@ public final class Output implements AutoCloseable {
     }
 
     /** Sends further output to a terminal; errors too, unless {@code terminalErr} is null. */
-    public void attach(PrintWriter terminalOut, @Nullable PrintWriter terminalErr) {
+    public void attach(
+            PrintWriter terminalOut, @Nullable PrintWriter terminalErr, IntSupplier width) {
         out = terminalOut;
+        terminalWidth = width;
         if (terminalErr != null) {
             err = terminalErr;
         }
@@ -77,13 +82,30 @@ public final class Output implements AutoCloseable {
 
     /** Sends results to a file, or to standard output if the path is null. */
     void redirect(@Nullable Path path) throws IOException {
-        PrintWriter next =
-                path == null
-                        ? null
-                        : new PrintWriter(
-                                Files.newBufferedWriter(path, StandardCharsets.UTF_8), false);
+        PrintWriter next = path == null ? null : open(path);
         close();
         file = next;
+    }
+
+    /** Sends the results of one action to a file, and returns what the action returns. */
+    boolean redirectDuring(Path path, BooleanSupplier action) throws IOException {
+        PrintWriter previous = file;
+        try (PrintWriter opened = open(path)) {
+            file = opened;
+            return action.getAsBoolean();
+        } finally {
+            file = previous;
+        }
+    }
+
+    private static PrintWriter open(Path path) throws IOException {
+        return new PrintWriter(Files.newBufferedWriter(path, StandardCharsets.UTF_8), false);
+    }
+
+    /** Returns the width of {@link #results}; {@link Integer#MAX_VALUE} unless it is a terminal. */
+    int width() {
+        int width = file == null ? terminalWidth.getAsInt() : 0;
+        return width > 0 ? width : Integer.MAX_VALUE;
     }
 
     void flush() {

@@ -289,7 +289,7 @@ public final class SqlSession implements AutoCloseable {
             out.println(title);
         }
         try (PrintWriter stoppable = new PrintWriter(new StoppableWriter(out, run::isCancelled))) {
-            ResultPrinter.of(display, stoppable).print(result);
+            ResultPrinter.of(display, stoppable, output.width()).print(result);
         } catch (StoppableWriter.StoppedException e) {
             if (run.isCancelled()) {
                 throw new SQLException(CANCELLED, SqlState.QUERY_CANCELED, e);

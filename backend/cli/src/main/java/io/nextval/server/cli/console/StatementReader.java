@@ -2,6 +2,7 @@ package io.nextval.server.cli.console;
 
 import io.nextval.server.text.UnreadableTextException;
 import io.nextval.sql.Script;
+import io.nextval.sql.text.Scanner;
 
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +19,8 @@ import java.util.regex.Pattern;
 /**
  * Reads semicolon-separated statements line by line, and returns each as soon as its semicolon
  * arrives. Semicolons in quotes and comments are ignored. Between statements, a backslash starts a
- * console command, which ends with its line and is returned with the backslash.
+ * console command, which ends with its line and is returned with the backslash. The command {@code
+ * \g} may also end a statement, which is then returned on the lines after the command.
  */
 public final class StatementReader {
     /** Longer than any valid statement, so longer input must lack a semicolon. */
@@ -31,6 +33,8 @@ public final class StatementReader {
     private static final Pattern DEFINITION =
             Pattern.compile(
                     "(create|alter|drop|grant|revoke|comment)\\b", Pattern.CASE_INSENSITIVE);
+
+    private static final Pattern GO = Pattern.compile("\\\\g(?!\\S)");
 
     private static final Pattern COMMENT = Pattern.compile("\\s*(--.*\\R|/\\*(?s:.*?)\\*/)\\s*");
 
@@ -227,13 +231,34 @@ public final class StatementReader {
 
     /** The statements and commands of a text; a command without the comments in front of it. */
     private static List<String> split(String text) {
-        List<String> pieces = new ArrayList<>(Script.split(text));
-        pieces.replaceAll(
-                piece -> {
-                    String bare = withoutComments(piece);
-                    return bare.startsWith("\\") ? bare : piece;
-                });
+        List<String> pieces = new ArrayList<>();
+        for (String piece : Script.split(text)) {
+            String bare = withoutComments(piece);
+            int go = bare.startsWith("\\") ? -1 : goCommand(piece);
+            if (go < 0) {
+                pieces.add(bare.startsWith("\\") ? bare : piece);
+            } else {
+                String[] lines = piece.substring(go).split("\n", 2);
+                pieces.add(lines[0].strip() + "\n" + piece.substring(0, go).strip());
+                pieces.addAll(lines.length == 1 ? List.of() : split(lines[1]));
+            }
+        }
         return pieces;
+    }
+
+    /** Returns the offset of the first {@code \g} outside quotes and comments, or -1. */
+    private static int goCommand(String piece) {
+        Matcher go = GO.matcher(piece);
+        if (go.find()) {
+            Scanner scanner = new Scanner(piece, 0);
+            while (scanner.next()) {
+                if (scanner.symbol() == '\\'
+                        && go.region(scanner.start(), piece.length()).lookingAt()) {
+                    return scanner.start();
+                }
+            }
+        }
+        return -1;
     }
 
     private static String withoutComments(String piece) {

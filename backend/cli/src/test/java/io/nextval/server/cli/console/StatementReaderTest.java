@@ -35,6 +35,20 @@ final class StatementReaderTest {
     }
 
     @Test
+    void endsAStatementAtBackslashG() throws IOException {
+        assertThat(read("select\n1\\g\nselect '\\g ' -- \\g\n\\g out\n\\g\nselect 2; select 3 \\g"))
+                .containsExactly(
+                        "\\g\nselect\n1",
+                        "\\g out\nselect '\\g ' -- \\g",
+                        "\\g",
+                        "select 2",
+                        "\\g\nselect 3");
+        assertThat(StatementReader.mark("select 1 \\g")).isEmpty();
+        assertThat(StatementReader.mark("select 1 \\g\nselect")).isEqualTo("-");
+        assertThat(StatementReader.mark("select ' \\g")).isEqualTo("'");
+    }
+
+    @Test
     void endsLinesAsTheFirstOneEnds() throws IOException {
         String script = "-- a\n\\echo b\nselect 'c\n\nd';\ncreate sequence e\n/\n";
         List<String> statements = List.of("\\echo b", "select 'c\n\nd'", "create sequence e");

@@ -85,7 +85,11 @@ public final class Console {
         if (terminal.getWidth() <= 0) {
             terminal.setSize(DEFAULT_SIZE);
         }
-        session.output().attach(terminal.writer(), errorsToTerminal ? terminal.writer() : null);
+        session.output()
+                .attach(
+                        terminal.writer(),
+                        errorsToTerminal ? terminal.writer() : null,
+                        terminal::getWidth);
         Console console = new Console(terminal, session, history, new Editor(environment));
         try {
             console.loop();

@@ -1,11 +1,26 @@
 package io.nextval.server.cli.console.result;
 
+import java.util.Locale;
+
 /** How results are shown; the backslash commands change it. Not thread-safe. */
 public final class Display {
     private OutputFormat format = OutputFormat.TABLE;
-    private boolean expanded;
+    private Expanded expanded = Expanded.OFF;
     private boolean timing;
     private boolean quiet;
+
+    /** When a table has one line for each value instead of one for each row. */
+    public enum Expanded {
+        OFF,
+        ON,
+        /** If the rows are wider than the terminal. */
+        AUTO;
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
 
     public OutputFormat format() {
         return format;
@@ -16,13 +31,12 @@ public final class Display {
         return this;
     }
 
-    /** True if a table has one line for each value instead of one for each row. */
-    public boolean expanded() {
+    public Expanded expanded() {
         return expanded;
     }
 
-    public void expanded(boolean on) {
-        expanded = on;
+    public void expanded(Expanded when) {
+        expanded = when;
     }
 
     /** True if the time of each statement is printed. */

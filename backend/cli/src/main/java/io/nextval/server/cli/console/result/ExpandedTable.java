@@ -2,9 +2,10 @@ package io.nextval.server.cli.console.result;
 
 import io.nextval.server.text.TextTable;
 
+import org.jspecify.annotations.Nullable;
+
 import java.io.PrintWriter;
 import java.sql.ResultSet;
-import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 import java.util.List;
 
@@ -18,34 +19,39 @@ final class ExpandedTable implements ResultPrinter {
 
     @Override
     public void print(ResultSet rows) throws SQLException {
-        ResultSetMetaData metaData = rows.getMetaData();
-        int columns = metaData.getColumnCount();
-        int labels = 0;
-        for (int i = 1; i <= columns; i++) {
-            labels = Math.max(labels, TextTable.width(metaData.getColumnLabel(i)));
-        }
+        print(ResultTable.labels(rows.getMetaData()), ResultTable.read(rows, 1), rows);
+    }
+
+    /**
+     * Prints the rows that were already read, and then the others.
+     *
+     * @param rest null if no rows are left
+     */
+    void print(List<String> labels, List<List<String>> first, @Nullable ResultSet rest)
+            throws SQLException {
+        int labelWidth = widest(labels);
         TextTable table = new TextTable(TextTable.Style.EXPANDED);
-        table.addColumn("", false, labels);
+        table.addColumn("", false, labelWidth);
         table.addColumn("", false);
         long count = 0;
-        String[] values = new String[columns];
-        while (rows.next()) {
-            count++;
-            int width = 0;
-            for (int i = 0; i < columns; i++) {
-                String value = rows.getString(i + 1);
-                values[i] = value == null ? "" : value;
-                width = Math.max(width, TextTable.width(values[i]));
+        List<List<String>> block = first;
+        while (!block.isEmpty()) {
+            for (List<String> values : block) {
+                out.println(header(++count, labelWidth, widest(values)));
+                for (int i = 0; i < labels.size(); i++) {
+                    out.println(table.line(List.of(labels.get(i), values.get(i))));
+                }
             }
-            out.println(header(count, labels, width));
-            for (int i = 0; i < columns; i++) {
-                out.println(table.line(List.of(metaData.getColumnLabel(i + 1), values[i])));
-            }
+            block = rest == null ? List.of() : ResultTable.read(rest, 1);
         }
         if (count == 0) {
             out.println("(0 rows)");
         }
         out.println();
+    }
+
+    private static int widest(List<String> texts) {
+        return texts.stream().mapToInt(TextTable::width).max().orElse(0);
     }
 
     private static String header(long record, int labels, int values) {

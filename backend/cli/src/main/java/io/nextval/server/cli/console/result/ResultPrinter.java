@@ -10,9 +10,19 @@ public interface ResultPrinter {
     /** Prints all rows that are left. */
     void print(ResultSet rows) throws SQLException;
 
-    static ResultPrinter of(Display display, PrintWriter out) {
+    /**
+     * Returns the printer for the display's format.
+     *
+     * @param width the width of the terminal; {@link Integer#MAX_VALUE} if the output is not one
+     */
+    static ResultPrinter of(Display display, PrintWriter out, int width) {
         return switch (display.format()) {
-            case TABLE -> display.expanded() ? new ExpandedTable(out) : new ResultTable(out);
+            case TABLE ->
+                    switch (display.expanded()) {
+                        case OFF -> new ResultTable(out);
+                        case ON -> new ExpandedTable(out);
+                        case AUTO -> new ResultTable(out, width);
+                    };
             case CSV -> new CsvRows(out, false);
             case RAW_CSV -> new CsvRows(out, true);
             case JSON -> new JsonRows(out);

@@ -18,9 +18,16 @@ final class ResultTable implements ResultPrinter {
     private static final int BLOCK_ROWS = 1_000;
 
     private final PrintWriter out;
+    private final int widthMax;
 
     ResultTable(PrintWriter out) {
+        this(out, Integer.MAX_VALUE);
+    }
+
+    /** Creates a printer that expands a result whose first rows are wider than {@code widthMax}. */
+    ResultTable(PrintWriter out, int widthMax) {
         this.out = out;
+        this.widthMax = widthMax;
     }
 
     @Override
@@ -28,41 +35,53 @@ final class ResultTable implements ResultPrinter {
         ResultSetMetaData metaData = rows.getMetaData();
         int columns = metaData.getColumnCount();
         TextTable table = new TextTable(TextTable.Style.PSQL);
+        List<String> labels = labels(metaData);
         for (int i = 1; i <= columns; i++) {
-            table.addColumn(
-                    metaData.getColumnLabel(i), ResultPrinter.isNumeric(metaData.getColumnType(i)));
+            table.addColumn(labels.get(i - 1), ResultPrinter.isNumeric(metaData.getColumnType(i)));
         }
-        List<List<String>> block = new ArrayList<>();
+        List<List<String>> block = read(rows, BLOCK_ROWS);
+        block.forEach(table::fit);
+        if (columns > 1 && table.rule().length() > widthMax) {
+            new ExpandedTable(out).print(labels, block, block.size() == BLOCK_ROWS ? rows : null);
+            return;
+        }
+        out.println(table.centeredHeader());
+        out.println(table.rule());
         long count = 0;
-        boolean first = true;
-        while (rows.next()) {
+        while (!block.isEmpty()) {
+            block.forEach(row -> out.println(table.line(row)));
+            count += block.size();
+            if (block.size() < BLOCK_ROWS) {
+                break;
+            }
+            out.flush();
+            block = read(rows, BLOCK_ROWS);
+            block.forEach(table::fit);
+        }
+        out.println(count == 1 ? "(1 row)" : "(" + count + " rows)");
+        out.println();
+    }
+
+    static List<String> labels(ResultSetMetaData metaData) throws SQLException {
+        List<String> labels = new ArrayList<>();
+        for (int i = 1; i <= metaData.getColumnCount(); i++) {
+            labels.add(metaData.getColumnLabel(i));
+        }
+        return labels;
+    }
+
+    /** Reads the next rows as text, in which NULL is empty. */
+    static List<List<String>> read(ResultSet rows, int rowsMax) throws SQLException {
+        int columns = rows.getMetaData().getColumnCount();
+        List<List<String>> block = new ArrayList<>();
+        while (block.size() < rowsMax && rows.next()) {
             List<String> row = new ArrayList<>(columns);
             for (int i = 1; i <= columns; i++) {
                 String value = rows.getString(i);
                 row.add(value == null ? "" : value);
             }
             block.add(row);
-            count++;
-            if (block.size() == BLOCK_ROWS) {
-                printBlock(table, block, first);
-                out.flush();
-                block.clear();
-                first = false;
-            }
         }
-        if (first || !block.isEmpty()) {
-            printBlock(table, block, first);
-        }
-        out.println(count == 1 ? "(1 row)" : "(" + count + " rows)");
-        out.println();
-    }
-
-    private void printBlock(TextTable table, List<List<String>> rows, boolean withHeader) {
-        rows.forEach(table::fit);
-        if (withHeader) {
-            out.println(table.centeredHeader());
-            out.println(table.rule());
-        }
-        rows.forEach(row -> out.println(table.line(row)));
+        return block;
     }
 }

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Timeout;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.sql.SQLException;
+import java.util.Arrays;
 
 import javax.sql.rowset.CachedRowSet;
 
@@ -68,7 +69,7 @@ final class FormatsTest {
     @Test
     void expandedHasALineForEachValue() throws SQLException {
         Display display = new Display();
-        display.expanded(true);
+        display.expanded(Display.Expanded.ON);
         assertThat(print(display, new Object[] {12L, "one"}, new Object[] {3L, null}))
                 .isEqualTo(
                         """
@@ -85,10 +86,25 @@ final class FormatsTest {
                 .startsWith("-[ RECORD 1 ]---------\n");
     }
 
+    @Test
+    void autoExpandsOnlyWhatIsWiderThanTheTerminal() throws SQLException {
+        Display display = new Display();
+        display.expanded(Display.Expanded.AUTO);
+        assertThat(print(display, new Object[] {1L, "12345678"})).endsWith("(1 row)\n\n");
+        for (int count : new int[] {1, 1_000, 1_001}) {
+            Object[][] rows = new Object[count][];
+            Arrays.fill(rows, new Object[] {1L, "123456789"});
+            assertThat(print(display, rows))
+                    .startsWith("-[ RECORD 1 ]")
+                    .contains("RECORD " + count + " ]")
+                    .doesNotContain("RECORD " + (count + 1) + " ]");
+        }
+    }
+
     private static String print(Display display, @Nullable Object[]... rows) throws SQLException {
         try (CachedRowSet set = SampleRows.of(rows)) {
             StringWriter out = new StringWriter();
-            ResultPrinter.of(display, new PrintWriter(out)).print(set);
+            ResultPrinter.of(display, new PrintWriter(out), 20).print(set);
             return out.toString().replace(System.lineSeparator(), "\n");
         }
     }

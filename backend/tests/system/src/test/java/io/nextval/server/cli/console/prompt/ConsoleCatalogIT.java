@@ -10,6 +10,9 @@ import io.nextval.server.cli.connect.Target;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.nio.file.Path;
 
 /** The console's catalog queries, on an embedded node. */
 @Timeout(240)
@@ -30,6 +33,29 @@ final class ConsoleCatalogIT {
             console.see(PROMPT).type("\\d none\r").see("Did not find any sequence named \"none\".");
             console.see(PROMPT).type("\\dn\r").see("List of schemas\n").see("public");
             console.see("(1 row)").see(PROMPT).type(CTRL_D).awaitEnd();
+        }
+    }
+
+    @Test
+    void listsCommentsExpandsWideResultsAndEndsAStatementAtBackslashG(@TempDir Path directory)
+            throws Exception {
+        Path file = directory.resolve("result");
+        try (TypedConsole console = new TypedConsole(MEMORY, null)) {
+            console.see(PROMPT)
+                    .type("CREATE SEQUENCE plus START 71 \\g\r")
+                    .see("CREATE SEQUENCE\n");
+            console.see(PROMPT).type("COMMENT ON SEQUENCE plus IS 'of orders';\r").see("COMMENT\n");
+            console.see(PROMPT).type("SELECT nextval('plus')\r").see("nextval-> ");
+            console.type("\\g\r").see(" 71\n").see(PROMPT).type("\\g\r").see(" 72\n");
+            console.see(PROMPT).type("\\g " + file + "\r").see(PROMPT);
+            assertThat(file).content().contains(" 73\n");
+            console.type("\\g |cat\r").see("pipes are not supported");
+
+            console.see(PROMPT).type("\\x auto\r").see("Expanded display is used automatically.");
+            console.see(PROMPT).type("\\ds+ plus\r").see("Description").see(" 73 | of orders\n");
+            console.see(PROMPT).type("SELECT * FROM nextval.sequences;\r").see("-[ RECORD 1 ]");
+            console.see(PROMPT).type("\\x\r").see("Expanded display is off.");
+            console.see(PROMPT).type(CTRL_D).awaitEnd();
         }
     }
 
