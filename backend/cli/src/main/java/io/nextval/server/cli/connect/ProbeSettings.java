@@ -19,7 +19,15 @@ import java.util.UUID;
 
 /** Derives the settings for a connection to a single node from the cluster's {@link Target}. */
 public final class ProbeSettings {
-    private static final int TIMEOUT_MILLIS = 3_000;
+    /** How long a node may take to respond, unless it is known or likely to be up. */
+    public static final int TIMEOUT_MILLIS = 3_000;
+
+    /**
+     * The timeout for a node that may be up. Without a quorum, a node waits two seconds for the
+     * catalog in each login, and a new JVM on a busy machine needs several more.
+     */
+    private static final int PATIENT_MILLIS = 12_000;
+
     private static final String NOT_JOINED = new UUID(0, 0).toString();
 
     private ProbeSettings() {}
@@ -30,6 +38,15 @@ public final class ProbeSettings {
      * @throws StartupException if the URL has a property that the driver does not know
      */
     public static ClientSettings of(Target cluster) {
+        return of(cluster, TIMEOUT_MILLIS);
+    }
+
+    /** Like {@link #of(Target)}, but a node that has accepted the connection may be slow. */
+    public static ClientSettings patient(Target cluster) {
+        return of(cluster, PATIENT_MILLIS);
+    }
+
+    private static ClientSettings of(Target cluster, int responseMillis) {
         Map<String, String> given = ClusterUrl.properties(cluster.url());
         given.keySet().forEach(ProbeSettings::checkKnown);
         String password = given.getOrDefault("password", cluster.password());
@@ -49,8 +66,8 @@ public final class ProbeSettings {
                         given.get("tlsKey")),
                 ChannelBindingMode.PREFER,
                 TIMEOUT_MILLIS,
-                TIMEOUT_MILLIS,
-                TIMEOUT_MILLIS,
+                responseMillis,
+                responseMillis,
                 true);
     }
 
@@ -70,7 +87,11 @@ public final class ProbeSettings {
             properties.put("clusterId", clusterId);
         }
         String query = ClusterUrl.query(properties);
-        return new Target(ClusterUrl.PREFIX + node + query, cluster.user(), cluster.password());
+        return new Target(
+                ClusterUrl.PREFIX + node + query,
+                cluster.user(),
+                cluster.password(),
+                cluster.application());
     }
 
     /** A misspelt TLS property would otherwise show up as a failed handshake. */

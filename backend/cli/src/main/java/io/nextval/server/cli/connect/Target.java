@@ -23,8 +23,11 @@ import java.util.regex.Pattern;
  * @param url a Nextval JDBC URL
  * @param user null if the URL contains it, or if there is none
  * @param password null for none; passed only to the driver
+ * @param application the name under which the nodes list this client, unless the URL has one; may
+ *     be empty
  */
-public record Target(String url, @Nullable String user, @Nullable String password) {
+public record Target(
+        String url, @Nullable String user, @Nullable String password, String application) {
     /** The URL to use when neither the command line nor the environment names a server. */
     public static final String DEFAULT_URL = "jdbc:nextval://127.0.0.1:7650";
 
@@ -43,7 +46,12 @@ public record Target(String url, @Nullable String user, @Nullable String passwor
     public static Target of(
             @Nullable String text, @Nullable String user, @Nullable String password) {
         String url = text == null ? DEFAULT_URL : url(text);
-        return new Target(user == null ? url : withoutOtherUser(url, user), user, password);
+        return new Target(user == null ? url : withoutOtherUser(url, user), user, password, "");
+    }
+
+    /** Returns this target with an application name. */
+    public Target named(String name) {
+        return new Target(url, user, password, name);
     }
 
     /** The driver prefers the URL to the properties, so the URL must not name another user. */
@@ -87,7 +95,7 @@ public record Target(String url, @Nullable String user, @Nullable String passwor
         return connection;
     }
 
-    /** Returns the user and the password as the driver's properties. */
+    /** Returns the user, the password and the application name as the driver's properties. */
     public Properties login() {
         Properties properties = new Properties();
         if (user != null) {
@@ -95,6 +103,9 @@ public record Target(String url, @Nullable String user, @Nullable String passwor
         }
         if (password != null) {
             properties.setProperty("password", password);
+        }
+        if (!application.isEmpty()) {
+            properties.setProperty("applicationName", application);
         }
         return properties;
     }
@@ -119,7 +130,8 @@ public record Target(String url, @Nullable String user, @Nullable String passwor
             return this;
         }
         String property = ClusterUrl.query(Map.of("passwordFile", file.toString())).substring(1);
-        return new Target(url + (url.contains("?") ? '&' : '?') + property, user, null);
+        return new Target(
+                url + (url.contains("?") ? '&' : '?') + property, user, null, application);
     }
 
     /** Returns the schema of a new connection, without opening one. */

@@ -5,8 +5,10 @@ import io.nextval.server.config.StartupException;
 
 import org.jspecify.annotations.Nullable;
 
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -40,8 +42,13 @@ public final class ConnectionOptions {
             description = "User to connect as, in place of the URL's.")
     private @Nullable String user;
 
+    @Spec(Spec.Target.MIXEE)
+    private @Nullable CommandSpec command;
+
+    /** Returns the target, with the name of the command as its application name. */
     public Target target(@Nullable String password, Map<String, String> environment) {
-        return Target.of(url == null ? environment.get(URL_VARIABLE) : url, user, password);
+        return Target.of(url == null ? environment.get(URL_VARIABLE) : url, user, password)
+                .named(command == null ? "" : command.qualifiedName());
     }
 
     /**

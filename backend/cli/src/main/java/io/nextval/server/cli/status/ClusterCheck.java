@@ -2,7 +2,10 @@ package io.nextval.server.cli.status;
 
 import io.nextval.client.settings.ClientSettings;
 import io.nextval.client.settings.Endpoint;
+import io.nextval.server.cli.connect.ClusterUrl;
 import io.nextval.server.cli.connect.NodeProbe;
+import io.nextval.server.cli.connect.ProbeSettings;
+import io.nextval.server.cli.connect.Target;
 import io.nextval.server.cli.status.ClusterStatus.Activity;
 import io.nextval.server.cli.status.ClusterStatus.Group;
 import io.nextval.server.cli.status.ClusterStatus.Node;
@@ -52,8 +55,12 @@ final class ClusterCheck {
         this.hosts = hosts.stream().map(HostPort::toString).toList();
     }
 
-    /** Probes every address of the status's nodes and of the URL's hosts in parallel. */
-    static ClusterCheck probe(ClusterStatus status, List<HostPort> hosts, ClientSettings settings) {
+    /**
+     * Probes every address of the status's nodes and of the URL's hosts in parallel. Only a node
+     * that is up according to the status may be slow.
+     */
+    static ClusterCheck probe(ClusterStatus status, Target target) {
+        List<HostPort> hosts = ClusterUrl.addresses(target.url());
         ExecutorService threads = Executors.newCachedThreadPool(DaemonThreads.named("status"));
         try {
             ClusterCheck check = new ClusterCheck(hosts);
@@ -62,6 +69,11 @@ final class ClusterCheck {
                     Stream.concat(status.nodes().stream().map(Node::address), check.hosts.stream())
                             .distinct()
                             .toList()) {
+                boolean up =
+                        status.nodes().stream()
+                                .anyMatch(n -> n.up() && n.address().equals(address));
+                ClientSettings settings =
+                        up ? ProbeSettings.patient(target) : ProbeSettings.of(target);
                 asked.put(
                         address,
                         CompletableFuture.supplyAsync(

@@ -10,6 +10,7 @@ import io.nextval.server.cli.status.ClusterStatus.Ending;
 import io.nextval.server.cli.status.ClusterStatus.Problem;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.StartupException;
+import io.nextval.server.threads.DaemonThreads;
 
 import org.jspecify.annotations.Nullable;
 
@@ -17,11 +18,17 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -45,6 +52,9 @@ public final class StatusPoller implements AutoCloseable {
     /** The known node addresses; the one that responded last comes first. */
     private Set<HostPort> addresses;
 
+    /** The probes that the current poll has started. */
+    private final Map<HostPort, CompletableFuture<NodeProbe>> probes = new HashMap<>();
+
     private @Nullable List<Ending> endings;
     private long endingsNanos;
     private volatile @Nullable Connection connection;
@@ -52,7 +62,7 @@ public final class StatusPoller implements AutoCloseable {
 
     public StatusPoller(Target target) {
         this.target = target;
-        this.settings = ProbeSettings.of(target);
+        this.settings = ProbeSettings.patient(target);
         this.addresses = new LinkedHashSet<>(ClusterUrl.addresses(target.url()));
     }
 
@@ -65,7 +75,14 @@ public final class StatusPoller implements AutoCloseable {
     public ClusterStatus poll(boolean probeAll) {
         StringJoiner failures = new StringJoiner("; ");
         String hint = "";
-        for (HostPort address : List.copyOf(addresses)) {
+        Deque<HostPort> untried = new ArrayDeque<>(addresses);
+        probes.clear();
+        while (!untried.isEmpty()) {
+            HostPort address = untried.remove();
+            if (connection == null && !probes.containsKey(address) && isSlow(address)) {
+                untried.add(address); // its probe continues while the others are tried
+                continue;
+            }
             try {
                 return pollAt(address, probeAll);
             } catch (IOException | SQLException e) {
@@ -81,14 +98,47 @@ public final class StatusPoller implements AutoCloseable {
                 "cannot connect to any node of the URL (" + failures + ")" + hint);
     }
 
+    /** Starts a probe, and returns whether it outlasts the usual timeout. */
+    private boolean isSlow(HostPort address) {
+        return probe(address)
+                .handle((answer, failure) -> false)
+                .completeOnTimeout(true, ProbeSettings.TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
+                .join();
+    }
+
+    private CompletableFuture<NodeProbe> probe(HostPort address) {
+        return probes.computeIfAbsent(
+                address,
+                unprobed ->
+                        CompletableFuture.supplyAsync(
+                                () -> {
+                                    try {
+                                        return NodeProbe.of(address, settings);
+                                    } catch (IOException e) {
+                                        throw new CompletionException(e);
+                                    }
+                                },
+                                task -> DaemonThreads.named("status").newThread(task).start()));
+    }
+
+    private NodeProbe awaitProbe(HostPort address) throws IOException {
+        try {
+            return probe(address).join();
+        } catch (CompletionException e) {
+            if (e.getCause() instanceof IOException failure) {
+                throw failure;
+            }
+            throw e.getCause() instanceof RuntimeException unexpected ? unexpected : e;
+        }
+    }
+
     private ClusterStatus pollAt(HostPort first, boolean probeAll)
             throws IOException, SQLException {
         HostPort address = first;
         ClusterStatus status = read(address);
         boolean completes = probeAll || status.nodes().stream().allMatch(n -> n.activity() == null);
         if (completes || !status.leaderless().isEmpty()) {
-            ClusterCheck check =
-                    ClusterCheck.probe(status, ClusterUrl.addresses(target.url()), settings);
+            ClusterCheck check = ClusterCheck.probe(status, target);
             Optional<HostPort> better = check.betterWitness(status);
             if (better.isPresent()) {
                 close();
@@ -173,9 +223,7 @@ public final class StatusPoller implements AutoCloseable {
         Connection open = connection;
         if (open == null) {
             // The driver retries for a long time; the probe fails fast.
-            cluster =
-                    ProbeSettings.clusterId(
-                            target, NodeProbe.of(address, settings).welcome().clusterId());
+            cluster = ProbeSettings.clusterId(target, awaitProbe(address).welcome().clusterId());
             open = ProbeSettings.target(address, cluster, target).connect();
             connection = open;
         }

@@ -20,9 +20,13 @@ import java.math.RoundingMode;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -310,11 +314,14 @@ public final class StatusText {
                 status.problems().stream()
                         .map(Problem::text)
                         .collect(Collectors.joining("; ", problemPrefix(), "")));
+        Map<String, Set<String>> subjects = new LinkedHashMap<>();
         for (Problem problem : status.problems()) {
             if (!problem.advice().isEmpty()) {
-                lines.add("  " + problem.subject() + ": " + problem.advice());
+                subjects.computeIfAbsent(problem.advice(), advice -> new LinkedHashSet<>())
+                        .add(problem.subject());
             }
         }
+        subjects.forEach((advice, of) -> lines.add("  " + String.join(", ", of) + ": " + advice));
         return lines;
     }
 

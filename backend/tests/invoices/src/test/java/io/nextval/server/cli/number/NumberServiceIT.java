@@ -63,6 +63,11 @@ final class NumberServiceIT {
                     .containsExactly(
                             "{\"table\":\"public.invoice\",\"id\":\"1\",\"number\":\"INV-2026-1\",\"series\":\"acme\",\"date\":\"2026-03-02\"}");
             eventually(() -> assertThat(copy.metric(LISTENING)).containsExactly(1.0));
+            String names = "SELECT application_name FROM nextval.clients";
+            eventually(
+                    () ->
+                            assertThat(Sql.rows(servers.cluster(), names))
+                                    .contains("nextval number"));
             for (String noise : List.of("", "public.invoice:x", "public.invoice:99", "other:1")) {
                 shop.execute("NOTIFY nextval_due, '" + noise + "'");
             }
