@@ -13,17 +13,31 @@ import java.util.function.ToDoubleFunction;
 
 /** The sort orders of the sequence list. Ties are sorted by name. */
 enum SequenceOrder {
-    /** By used fraction, highest first. A cycling sequence is never exhausted, so it is last. */
-    FULL(info -> info.definition().cycle() ? -1 : info.usedRatio()),
+    /**
+     * By used fraction, highest first. The sequences that cycle or have used almost nothing follow,
+     * the busiest first and the unused ones last.
+     */
+    FULL(SequenceOrder::fullness),
     /** By the numbers drawn in the last hour, highest first. */
     BUSY(SequenceInfo::drawnLastHour),
     NAME(info -> 0);
+
+    /** The page shows any smaller fraction as "below 0.1 %". */
+    private static final double USED_RATIO_MIN = 0.001;
 
     @SuppressWarnings("ImmutableEnumChecker") // the functions are stateless
     private final ToDoubleFunction<SequenceInfo> measure;
 
     SequenceOrder(ToDoubleFunction<SequenceInfo> measure) {
         this.measure = measure;
+    }
+
+    /** Returns the used fraction if it matters, and otherwise a rank from -1 to 0. */
+    private static double fullness(SequenceInfo info) {
+        if (!info.definition().cycle() && info.usedRatio() >= USED_RATIO_MIN) {
+            return info.usedRatio();
+        }
+        return info.isCalled() ? -1 / (2.0 + info.drawnLastHour()) : -1;
     }
 
     /** A row and its sort key; the least one comes first in the list. */

@@ -149,6 +149,16 @@ function elsewhere() {
   });
 }
 
+/** Joins the problems that have the same advice. */
+function byAdvice(problems) {
+  const joined = new Map();
+  problems.forEach(({text, advice}) => {
+    const key = advice || text;
+    joined.set(key, {text: joined.has(key) ? `${joined.get(key).text}; ${text}` : text, advice});
+  });
+  return [...joined.values()];
+}
+
 function showVerdict() {
   const needed = cluster.groups.filter(group => !group.idle);
   const leaderless = needed.filter(group => !group.leader).length;
@@ -165,7 +175,7 @@ function showVerdict() {
   set($('moves'), cluster.moves && capital(cluster.moves));
   $('moves').hidden = !cluster.moves;
   document.title = `${sign} Nextval`;
-  const told = troubles.length ? troubles
+  const told = troubles.length ? byAdvice(troubles)
       : [{text: `${up === 1 ? 'the node answers' : `all ${up} nodes answer`} and every group has a leader`, advice: ''}];
   fill($('problems'), told, () => make('li', '', make('b'), make('span')), (li, problem) => {
     set(li.children[0], capital(problem.text));
@@ -209,11 +219,11 @@ class Plot {
   static BOTTOM = 18;
   static LEFT = 52;
 
-  constructor(id, name, scale, format, classes) {
+  constructor(id, name, counted, scale, format, classes) {
     this.figure = $(id);
     this.svg = this.figure.querySelector('svg');
     this.output = this.figure.querySelector('output');
-    Object.assign(this, {name, scale, format, lines: [], chosen: -1});
+    Object.assign(this, {name, counted, scale, format, lines: [], chosen: -1});
     this.ticks = this.add('g', 'ticks');
     this.area = this.add('path', 'area');
     this.paths = classes.map(className => this.add('path', `line ${className}`));
@@ -276,7 +286,7 @@ class Plot {
     this.cursor.setAttribute('d',
         this.chosen < 0 ? '' : `M${this.x(this.chosen)} 0V${Plot.HEIGHT - Plot.BOTTOM}`);
     this.write(this.nothing, this.width / 2, Plot.HEIGHT / 2,
-        values.length ? '' : 'no calls in the last five minutes');
+        values.length ? '' : `no ${this.counted} reported in the last five minutes`);
     this.write(this.begin, Plot.LEFT, Plot.HEIGHT - 4, values.length ? '5 minutes ago' : '');
     this.write(this.end, this.width, Plot.HEIGHT - 4, values.length ? 'now' : '');
     this.tell(greatest);
@@ -329,8 +339,8 @@ class Plot {
   }
 }
 
-const ratePlot = new Plot('rate-plot', 'Numbers per second', linear, rate, ['rate']);
-const latencyPlot = new Plot('latency-plot', 'Call latency', logarithmic, duration, ['median', 'p99']);
+const ratePlot = new Plot('rate-plot', 'Numbers per second', 'numbers', linear, rate, ['rate']);
+const latencyPlot = new Plot('latency-plot', 'Call latency', 'calls', logarithmic, duration, ['median', 'p99']);
 
 // ---- nodes and groups --------------------------------------------------------------------------
 

@@ -79,6 +79,41 @@ final class SequenceDataTest {
     }
 
     @Test
+    void listsUnusedSequencesLast() {
+        SequenceDefinition large =
+                TestDefinitions.of(DataType.BIGINT, 1, 1, 1, Long.MAX_VALUE, false, 1, true);
+        List<Row> rows =
+                List.of(
+                        row("a_unused", large, 1_000_000, false, 0),
+                        row("b_idle", large, 5, true, 0),
+                        row("c_busy", large, 5, true, 5),
+                        row("d_restarted", large, Long.MAX_VALUE - 9, false, 0));
+        assertThat(names(ask(rows, Actor.ANYBODY)))
+                .containsExactly("d_restarted", "c_busy", "b_idle", "a_unused");
+    }
+
+    private static Row row(
+            String name, SequenceDefinition definition, long last, boolean called, long drawn) {
+        return new Row(
+                new SequenceInfo(
+                        1,
+                        "public",
+                        name,
+                        definition,
+                        last,
+                        called,
+                        0,
+                        null,
+                        0,
+                        List.of(),
+                        drawn,
+                        drawn,
+                        SequenceUsage.NONE),
+                1,
+                null);
+    }
+
+    @Test
     void searchesNamesAndSchemasInAnyCase() {
         assertThat(names(ask(ROWS, Actor.ANYBODY, "search", " HALF ")))
                 .containsExactly("half", "also_half");

@@ -240,5 +240,14 @@ final class PageIT {
         nodes.node(1).close();
         awaitText("#stale", "Node n1 does not answer; this page keeps trying.");
         awaitText("#stale", "Open on n2");
+
+        browser.open("http://" + nodes.node(2).httpAddress() + "/");
+        awaitText("#headline", "All sequences are unavailable");
+        assertThat(browser.text("#problems"))
+                .contains("catalog has no leader", "roup 3 has no leader")
+                .containsOnlyOnce("an election takes")
+                .containsOnlyOnce("check that the node is running");
+        assertThat(browser.run("ratePlot.show([[0, 0]]); return ratePlot.nothing.textContent"))
+                .isEqualTo("no numbers reported in the last five minutes");
     }
 }
