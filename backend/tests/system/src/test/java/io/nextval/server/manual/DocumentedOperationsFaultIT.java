@@ -58,7 +58,7 @@ final class DocumentedOperationsFaultIT {
         for (int number = 1; number <= 5; number++) {
             machines.add(OperatedMachine.create(number, directory, archive, ports));
         }
-        String hosts = "IP:127.0.0.1,IP:127.0.0.2,IP:127.0.0.3,IP:127.0.0.4,IP:127.0.0.5";
+        String hosts = "IP:127.0.0.1,IP:127.0.0.2,IP:127.0.0.3,IP:127.0.0.4";
         shell(page.block("certificates").replace("DNS:db1,DNS:db2,DNS:db3", hosts));
     }
 
@@ -166,6 +166,10 @@ final class DocumentedOperationsFaultIT {
         awaitWell(2);
         draw();
 
+        shell(page.block("host").replaceAll("DNS:db(\\d)", "IP:127.0.0.$1"));
+        Files.write(
+                db(3).file("/etc/nextval/node.pem"),
+                Files.readAllBytes(directory.resolve("node.pem")));
         db(3).run(page.block("move"));
         assertThat(awaitWell(1)).contains("127.0.0.5");
         draw();
