@@ -264,10 +264,11 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: The certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}
+          summary: A certificate in the chain of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}
           description: >-
-            Replace the files of tls_cert and tls_key; the node reloads them without a restart. If you
-            have already replaced them, the node's log shows why it cannot use them.
+            `nextval status` says whether it is the node's certificate or a CA's. Replace the files; the
+            node reloads them without a restart. If you have already replaced them, the node's log shows
+            why it cannot use them.
             See docs/operate/tls.md#renewing.
 
       - alert: NextvalCertificateExpires
@@ -276,10 +277,10 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: The certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}
+          summary: A certificate in the chain of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}
           description: >-
-            Clients and other nodes reject an expired certificate. Replace the files of tls_cert and
-            tls_key; the node reloads them without a restart.
+            Clients and other nodes reject an expired certificate. `nextval status` says whether it is
+            the node's or a CA's. Replace the files; the node reloads them without a restart.
             See docs/operate/tls.md#renewing.
 
       # Applications settle a number within seconds, and Hibernate catches up within a minute.

@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
 /** A certificate authority made for one test by {@code openssl}, and what it signs. */
@@ -17,11 +19,32 @@ public final class TestAuthority {
     public record Issued(Path cert, Path key) {}
 
     public TestAuthority(Path folder, String name) {
+        this(folder, name, "2");
+    }
+
+    /** A root CA that is valid for this many days. */
+    public TestAuthority(Path folder, String name, String days) {
         this.folder = folder;
         this.name = name;
         List<String> command = request(name, "ec", "prime256v1");
-        command.addAll(List.of("-x509", "-days", "2", "-out", cert().toString()));
+        command.addAll(List.of("-x509", "-days", days, "-out", cert().toString()));
         run(command);
+    }
+
+    private TestAuthority(TestAuthority parent, String name) {
+        this.folder = parent.folder;
+        this.name = name;
+    }
+
+    /** An intermediate CA that this one has signed; negative days for one that has expired. */
+    public TestAuthority intermediate(String subject, String days) {
+        issueWith(subject, days, "basicConstraints=critical,CA:TRUE", "keyUsage=keyCertSign");
+        return new TestAuthority(this, subject);
+    }
+
+    /** A certificate with these extensions, such as {@code extendedKeyUsage=serverAuth}. */
+    public Issued issueWith(String subject, String days, String... extensions) {
+        return sign(subject, request(subject, "ec", "prime256v1"), days, List.of(extensions));
     }
 
     /** Its own certificate. */
@@ -42,12 +65,15 @@ public final class TestAuthority {
      */
     public Issued issue(
             String subject, String names, String algorithm, String detail, String days) {
+        List<String> extensions = names.isEmpty() ? List.of() : List.of("subjectAltName=" + names);
+        return sign(subject, request(subject, algorithm, detail), days, extensions);
+    }
+
+    private Issued sign(
+            String subject, List<String> command, String days, List<String> extensions) {
         Path request = folder.resolve(subject + ".csr");
-        List<String> command = request(subject, algorithm, detail);
         command.addAll(List.of("-out", request.toString()));
-        if (!names.isEmpty()) {
-            command.addAll(List.of("-addext", "subjectAltName=" + names));
-        }
+        extensions.forEach(extension -> command.addAll(List.of("-addext", extension)));
         run(command);
         Path cert = folder.resolve(subject + ".pem");
         run(
@@ -84,6 +110,19 @@ public final class TestAuthority {
         }
         command.addAll(List.of("-subj", "/CN=" + subject, "-keyout", key(subject).toString()));
         return command;
+    }
+
+    /** Replaces a file atomically with the contents of these files, which may include itself. */
+    public static Path concatenate(Path file, Path... parts) throws IOException {
+        StringBuilder text = new StringBuilder();
+        for (Path part : parts) {
+            text.append(Files.readString(part));
+        }
+        Path written =
+                Files.writeString(
+                        Files.createTempFile(Objects.requireNonNull(file.getParent()), "pem", ""),
+                        text);
+        return Files.move(written, file, StandardCopyOption.ATOMIC_MOVE);
     }
 
     /** Runs a program that must succeed, and returns what it printed. */

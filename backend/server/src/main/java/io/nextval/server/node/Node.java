@@ -175,7 +175,7 @@ public final class Node implements AutoCloseable {
                                 groups.clusterId(),
                                 meters,
                                 listener::connections,
-                                tls::certificateEnds));
+                                () -> tls.certificate().ends()));
         http.addPage("/metrics", page::answer);
         http.countClientsIn(meters.clients());
         SequenceApi.serve(http, gateway);

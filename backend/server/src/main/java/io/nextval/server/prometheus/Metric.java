@@ -113,7 +113,7 @@ enum Metric {
     CERTIFICATE_EXPIRY_TIMESTAMP_SECONDS(
             Type.GAUGE,
             "",
-            "Unix time at which the node's certificate expires. Reported only" + " with TLS."),
+            "Unix time at which the first certificate in the node's chain expires, its CA included. Reported only with TLS."),
     SEQUENCE_NUMBERS_PER_SECOND(
             Type.GAUGE,
             "schema, sequence",

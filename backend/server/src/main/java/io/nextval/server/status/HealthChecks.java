@@ -2,6 +2,7 @@ package io.nextval.server.status;
 
 import io.nextval.server.cluster.consistency.Finding;
 import io.nextval.server.cluster.planner.Action;
+import io.nextval.server.security.tls.CertificateStatus;
 import io.nextval.server.status.ClusterReport.GroupReport;
 import io.nextval.server.status.ClusterReport.NodeReport;
 import io.nextval.server.status.NodeStatus.Follower;
@@ -12,6 +13,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.TreeSet;
 
 /**
  * Evaluates alert conditions on the cluster's status, for {@link ClusterStatusCollector}. Each
@@ -66,7 +68,8 @@ final class HealthChecks {
                             + " its log");
         } else if (nodeStatus != null) {
             disk(name, nodeStatus);
-            certificate(name, nodeStatus);
+            refusal(name, nodeStatus.certificate());
+            expiry(name, nodeStatus.certificate());
             nodeStatus.findings().forEach(finding -> finding(name, nodeStatus, finding));
         }
     }
@@ -108,10 +111,23 @@ final class HealthChecks {
         }
     }
 
-    private void certificate(String name, NodeStatus nodeStatus) {
-        long left = nodeStatus.certificateEnds() - now.getEpochSecond();
-        long life = nodeStatus.certificateEnds() - nodeStatus.certificateBegan();
-        if (nodeStatus.certificateEnds() == 0
+    private void refusal(String name, CertificateStatus certificate) {
+        if (!certificate.refusal().isEmpty()) {
+            add(
+                    Kind.CERTIFICATE_REFUSED,
+                    name,
+                    "the other nodes would refuse the TLS files of "
+                            + name
+                            + ": "
+                            + certificate.refusal(),
+                    "correct the files before any node restarts; see docs/operate/tls.md#renewing");
+        }
+    }
+
+    private void expiry(String name, CertificateStatus certificate) {
+        long left = certificate.ends() - now.getEpochSecond();
+        long life = certificate.ends() - certificate.began();
+        if (certificate.ends() == 0
                 || left >= Math.min(CERTIFICATE_SECONDS, life / CERTIFICATE_SHARE)) {
             return;
         }
@@ -122,11 +138,16 @@ final class HealthChecks {
                         : days == 0
                                 ? "expires within a day"
                                 : "expires in " + (days == 1 ? "1 day" : days + " days");
+        String authority = certificate.authority();
         add(
                 Kind.CERTIFICATE_ENDS,
                 name,
-                "the certificate of " + name + " " + when,
-                "replace the certificate files; the node reloads them automatically");
+                authority.isEmpty()
+                        ? "the certificate of " + name + " " + when
+                        : "the CA certificate " + authority + " of " + name + " " + when,
+                authority.isEmpty()
+                        ? "replace the certificate files; the node reloads them automatically"
+                        : "rotate the CA; see docs/operate/tls.md#renewing");
     }
 
     private void group(GroupReport group, List<NodeReport> nodes) {
@@ -138,7 +159,7 @@ final class HealthChecks {
                     name + " has no leader",
                     "an election takes a few seconds; if this lasts, a majority of its voters must be running and able to reach each"
                             + " other: "
-                            + String.join(", ", group.members())
+                            + String.join(", ", new TreeSet<>(group.members()))
                             + ". Nodes that do not answer may still serve beyond a network"
                             + " partition, so check each on its own machine. Only if too many are"
                             + " permanently lost, use nextval recover: see"

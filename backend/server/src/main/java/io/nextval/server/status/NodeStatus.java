@@ -2,6 +2,7 @@ package io.nextval.server.status;
 
 import io.nextval.server.cluster.consistency.Finding;
 import io.nextval.server.instruments.ClientActivity;
+import io.nextval.server.security.tls.CertificateStatus;
 
 import java.util.List;
 
@@ -13,8 +14,7 @@ import java.util.List;
  * @param diskFree free bytes on the data directory's disk, or -1 if unknown
  * @param diskSize the size of that disk in bytes, or -1 if unknown
  * @param diskOverdue whether an fsync on that disk is overdue
- * @param certificateEnds the Unix time at which the certificate expires, or 0 without TLS
- * @param certificateBegan the Unix time at which the certificate became valid, or 0 without TLS
+ * @param certificate the state of its TLS files
  * @param groups the node's view of each group, the catalog first
  * @param seconds its activity over the last few minutes, from the last complete second backward
  * @param findings the problems that its consistency check has found
@@ -27,8 +27,7 @@ public record NodeStatus(
         long diskFree,
         long diskSize,
         boolean diskOverdue,
-        long certificateEnds,
-        long certificateBegan,
+        CertificateStatus certificate,
         List<Membership> groups,
         List<ActivitySecond> seconds,
         List<Finding> findings,

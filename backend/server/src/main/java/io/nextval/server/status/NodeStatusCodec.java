@@ -3,6 +3,7 @@ package io.nextval.server.status;
 import io.nextval.server.cluster.consistency.Finding;
 import io.nextval.server.instruments.ClientActivity;
 import io.nextval.server.instruments.DurationHistogram;
+import io.nextval.server.security.tls.CertificateStatus;
 import io.nextval.server.status.NodeStatus.Follower;
 import io.nextval.server.status.NodeStatus.Membership;
 
@@ -24,7 +25,7 @@ import java.util.List;
  *   connections 12
  *   disk FREE SIZE
  *   overdue                                  only while an fsync is overdue
- *   certificate ENDS BEGAN                   in seconds since 1970, 0 for none
+ *   certificate ENDS BEGAN AUTHORITY REFUSAL Unix times, 0 for none; URL-encoded texts since 0.8.0
  *   group 1 n1 TERM NUMBERS_PER_SECOND       - for no leader
  *   follower n2 heard BEHIND SECONDS         of the group above
  *   finding KIND GROUP TEXT…
@@ -55,7 +56,14 @@ final class NodeStatusCodec {
         if (node.diskOverdue()) {
             line(text, "overdue");
         }
-        line(text, "certificate", node.certificateEnds(), node.certificateBegan());
+        CertificateStatus certificate = node.certificate();
+        line(
+                text,
+                "certificate",
+                certificate.ends(),
+                certificate.began(),
+                encode(certificate.authority()),
+                encode(certificate.refusal()));
         for (Membership in : node.groups()) {
             String leader = in.leader().isEmpty() ? NONE : in.leader();
             line(text, "group", in.group(), leader, in.term(), in.numbersPerSecond());
@@ -160,8 +168,7 @@ final class NodeStatusCodec {
         private long free = -1;
         private long size = -1;
         private boolean overdue;
-        private long certificateEnds;
-        private long certificateBegan;
+        private CertificateStatus certificate = CertificateStatus.NONE;
         private final List<Membership> groups = new ArrayList<>();
         private final List<ActivitySecond> seconds = new ArrayList<>();
         private final List<Finding> findings = new ArrayList<>();
@@ -176,8 +183,7 @@ final class NodeStatusCodec {
                     free,
                     size,
                     overdue,
-                    certificateEnds,
-                    certificateBegan,
+                    certificate,
                     groups,
                     seconds,
                     findings,
@@ -194,10 +200,7 @@ final class NodeStatusCodec {
                     size = Long.parseLong(words[2]);
                 }
                 case "overdue" -> overdue = true;
-                case "certificate" -> {
-                    certificateEnds = Long.parseLong(words[1]);
-                    certificateBegan = Long.parseLong(words[2]);
-                }
+                case "certificate" -> certificate = certificate(words);
                 case "group" ->
                         groups.add(
                                 new Membership(
@@ -216,6 +219,15 @@ final class NodeStatusCodec {
                     // added by a later version
                 }
             }
+        }
+
+        private static CertificateStatus certificate(String[] words) {
+            boolean hasTexts = words.length > 4;
+            return new CertificateStatus(
+                    Long.parseLong(words[1]),
+                    Long.parseLong(words[2]),
+                    hasTexts ? decode(words[3]) : "",
+                    hasTexts ? decode(words[4]) : "");
         }
 
         private void finding(String[] words) {

@@ -122,8 +122,10 @@ public record Problem(
         DISK_FULL,
         /** An fsync on a node's disk is overdue. */
         DISK_OVERDUE,
-        /** A node's certificate expires soon, or has expired. */
+        /** A certificate in a node's chain expires soon, or has expired. */
         CERTIFICATE_ENDS,
+        /** The other nodes would refuse the certificate in a node's TLS files. */
+        CERTIFICATE_REFUSED,
         /** A node's clock differs from those of the others, or has jumped. */
         CLOCK_WRONG,
         /** Two replicas of a group have different states or committed entries. */

@@ -4,6 +4,7 @@ import io.nextval.server.cluster.MoveProgress;
 import io.nextval.server.command.value.NodeRecord;
 import io.nextval.server.instruments.ClientActivity;
 import io.nextval.server.instruments.DurationHistogram;
+import io.nextval.server.security.tls.CertificateStatus;
 import io.nextval.server.state.view.KnownNode;
 import io.nextval.server.status.ActionStatus;
 import io.nextval.server.status.ActivitySecond;
@@ -30,8 +31,7 @@ final class SampleReport {
                     5_000_000_000L,
                     80_000_000_000L,
                     false,
-                    1_800_000_000,
-                    1_700_000_000,
+                    new CertificateStatus(1_800_000_000, 1_700_000_000, "", ""),
                     List.of(),
                     List.of(second(1_200, 100), second(1_000, 50)),
                     List.of(),

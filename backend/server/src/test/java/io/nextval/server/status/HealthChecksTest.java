@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.server.cluster.consistency.Finding;
 import io.nextval.server.command.value.NodeRecord;
+import io.nextval.server.security.tls.CertificateStatus;
 import io.nextval.server.state.view.KnownNode;
 import io.nextval.server.status.ClusterReport.GroupReport;
 import io.nextval.server.status.ClusterReport.NodeReport;
@@ -38,8 +39,11 @@ class HealthChecksTest {
                 free,
                 size,
                 false,
-                certificateSeconds == 0 ? 0 : NOW.getEpochSecond() + certificateSeconds,
-                NOW.getEpochSecond() - DAY * 300,
+                new CertificateStatus(
+                        certificateSeconds == 0 ? 0 : NOW.getEpochSecond() + certificateSeconds,
+                        NOW.getEpochSecond() - DAY * 300,
+                        "",
+                        ""),
                 List.of(new Membership(1, leader, 1, 0, List.of())),
                 List.of(),
                 List.of(findings),
@@ -121,6 +125,13 @@ class HealthChecksTest {
     }
 
     @Test
+    void namesTheCaThatExpiresFirst() {
+        long ends = NOW.getEpochSecond() + DAY;
+        assertThat(certificate(new CertificateStatus(ends, 0, "CN=root", "")))
+                .containsExactly("the CA certificate CN=root of node n1 expires in 1 day");
+    }
+
+    @Test
     void reportsAShortLivedCertificateOnlyNearItsExpiry() {
         long now = NOW.getEpochSecond();
         assertThat(certificate(now + DAY / 2, now - DAY / 2)).isEmpty();
@@ -128,10 +139,23 @@ class HealthChecksTest {
     }
 
     private static List<String> certificate(long ends, long began) {
+        return certificate(new CertificateStatus(ends, began, "", ""));
+    }
+
+    private static List<String> certificate(CertificateStatus certificate) {
         NodeStatus nodeStatus =
                 new NodeStatus(
-                        "0.1.0", 1, -1, -1, false, ends, began, List.of(), List.of(), List.of(),
-                        List.of(), List.of());
+                        "0.1.0",
+                        1,
+                        -1,
+                        -1,
+                        false,
+                        certificate,
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of());
         return problems(List.of(node("n1", true, nodeStatus)));
     }
 
@@ -155,8 +179,7 @@ class HealthChecksTest {
                         -1,
                         -1,
                         false,
-                        0,
-                        0,
+                        CertificateStatus.NONE,
                         List.of(),
                         List.of(),
                         List.of(),

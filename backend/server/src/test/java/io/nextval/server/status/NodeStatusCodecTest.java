@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.nextval.server.cluster.consistency.Finding;
 import io.nextval.server.instruments.ClientActivity;
 import io.nextval.server.instruments.DurationHistogram;
+import io.nextval.server.security.tls.CertificateStatus;
 import io.nextval.server.status.NodeStatus.Follower;
 import io.nextval.server.status.NodeStatus.Membership;
 
@@ -26,6 +27,12 @@ class NodeStatusCodecTest {
     }
 
     @Test
+    void readsTheCertificateOfAnEarlierRelease() throws IOException {
+        assertThat(NodeStatusCodec.parse("certificate 9 7\n").certificate())
+                .isEqualTo(new CertificateStatus(9, 7, "", ""));
+    }
+
+    @Test
     void aStatusSurvivesARoundTrip() throws IOException {
         List<Follower> followers =
                 List.of(new Follower("n2", true, 0, 0), new Follower("n3", false, 48_211, 31));
@@ -36,8 +43,8 @@ class NodeStatusCodecTest {
                         1L << 40,
                         1L << 41,
                         true,
-                        1_800_000_000,
-                        1_700_000_000,
+                        new CertificateStatus(
+                                1_800_000_000, 1_700_000_000, "CN=a CA", "two\nlines"),
                         List.of(
                                 new Membership(0, "", 7, 0, List.of()),
                                 new Membership(1, "n1", 9, 1234.5, followers)),

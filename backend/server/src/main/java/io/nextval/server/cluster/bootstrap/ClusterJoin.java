@@ -142,10 +142,9 @@ public final class ClusterJoin implements AutoCloseable {
     private static String refusedCertificate(String node, NodeRecord record) {
         return "the "
                 + node
-                + " refuses the certificate of this node. If the cluster's tls_ca signed the"
-                + " certificate, run ALTER CLUSTER ADD HOST '"
+                + " refuses the certificate of this node. Run ALTER CLUSTER ADD HOST '"
                 + HostPort.parse(record.raftAddress()).host()
-                + "' on the cluster";
+                + "' on the cluster; if that does not help, the log of that node gives the reason";
     }
 
     @Override

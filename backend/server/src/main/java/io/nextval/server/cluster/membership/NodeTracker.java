@@ -103,6 +103,9 @@ public final class NodeTracker {
 
         all.addAll(hosts);
         tls.nodesAt(all);
+        if (found.size() > 1) {
+            tls.foundPeers();
+        }
         if (!formed || !current) {
             return;
         }

@@ -324,7 +324,7 @@ public final class PeerConnection implements AutoCloseable {
             return;
         }
         backOff();
-        String why = TlsFailures.describe(failure);
+        String why = tls.describeOutbound(failure);
         log("the TLS handshake with node {} at {} failed: {}", failure);
         broken(new IOException(name + ": TLS failed: " + why, failure));
     }
@@ -353,7 +353,7 @@ public final class PeerConnection implements AutoCloseable {
     }
 
     private void log(String text, Throwable tlsFailure) {
-        String why = TlsFailures.describe(tlsFailure);
+        String why = tls.describeOutbound(tlsFailure);
         if (!onlyNotices && gate.opens(why)) { // the other connections report the same
             LOG.atLevel(TlsFailures.isBrokenOff(tlsFailure) ? Level.INFO : Level.WARN)
                     .log(text, name, address.getHostString() + ":" + address.getPort(), why);
@@ -431,7 +431,7 @@ public final class PeerConnection implements AutoCloseable {
         public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
             LOG.debug("connection to {}", name, cause);
             if (context.channel() == channel && cause.getCause() instanceof SSLException refusal) {
-                String why = TlsFailures.describe(refusal);
+                String why = tls.describeOutbound(refusal);
                 log("the TLS connection to node {} at {} failed: {}", refusal);
                 if (!answered) {
                     backOff();

@@ -97,9 +97,9 @@ final class StatusRows {
                 nodeStatus.connections(),
                 known(nodeStatus.diskFree()),
                 known(nodeStatus.diskSize()),
-                nodeStatus.certificateEnds() == 0
+                nodeStatus.certificate().ends() == 0
                         ? null
-                        : Instant.ofEpochSecond(nodeStatus.certificateEnds()));
+                        : Instant.ofEpochSecond(nodeStatus.certificate().ends()));
     }
 
     private static @Nullable Object[] second(long ago, ActivitySecond second) {

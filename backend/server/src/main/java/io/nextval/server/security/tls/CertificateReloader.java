@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
+import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -24,12 +25,19 @@ import java.util.concurrent.ScheduledExecutorService;
  * a second and reloads them when they change, so that no connection waits for a slow disk or a hung
  * mount. If the files are unusable, for example while only one of a pair has been replaced, the
  * current contexts remain and the reload is retried. Thread-safe.
+ *
+ * <p>Open connections outlast a renewal, so a certificate that the peers refuse would show only at
+ * the next restart. Files that fail a {@link TrialHandshake} are therefore not loaded, unless the
+ * current ones fail it too: nodes that share one certificate accept it unchecked, and must be able
+ * to replace it before it expires. A node without peers may have a {@code tls_ca} only for clients,
+ * so it makes no trial.
  */
 final class CertificateReloader implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CertificateReloader.class);
     private static final long POLL_MILLIS = 1_000;
 
     private final TlsContexts.Files files;
+    private final String raftHost;
     private final ScheduledExecutorService poller =
             Executors.newSingleThreadScheduledExecutor(new DefaultThreadFactory("tls-files", true));
     private volatile TlsContexts current;
@@ -40,9 +48,20 @@ final class CertificateReloader implements AutoCloseable {
     /** The attributes of the files that last failed to load. Polling thread only. */
     private @Nullable List<String> rejectedStamps;
 
-    /** Loads the files and starts polling. */
-    CertificateReloader(TlsContexts.Files files) throws TlsException {
+    /** Whether {@code current} has passed a trial. Polling thread only. */
+    private boolean passed;
+
+    private volatile boolean hasPeers;
+    private volatile String refusal = "";
+
+    /**
+     * Loads the files and starts polling.
+     *
+     * @param raftHost the host at which other nodes reach this one
+     */
+    CertificateReloader(TlsContexts.Files files, String raftHost) throws TlsException {
         this.files = files;
+        this.raftHost = raftHost;
         this.stamps = stamps();
         this.current = TlsContexts.load(files);
         warnIfReadable(files.key());
@@ -57,6 +76,26 @@ final class CertificateReloader implements AutoCloseable {
         return current;
     }
 
+    String raftHost() {
+        return raftHost;
+    }
+
+    void foundPeers() {
+        hasPeers = true;
+    }
+
+    CertificateStatus status() {
+        TlsContexts contexts = current;
+        X509Certificate first = contexts.firstToExpire();
+        return new CertificateStatus(
+                first.getNotAfter().toInstant().getEpochSecond(),
+                first.getNotBefore().toInstant().getEpochSecond(),
+                first.equals(contexts.certificate())
+                        ? ""
+                        : first.getSubjectX500Principal().toString(),
+                refusal);
+    }
+
     @Override
     public void close() {
         poller.shutdownNow();
@@ -65,26 +104,48 @@ final class CertificateReloader implements AutoCloseable {
     private void poll() {
         List<String> found = stamps();
         if (found.equals(stamps)) {
-            return;
+            checkCurrent();
+        } else {
+            reload(found);
         }
+    }
+
+    /** Repeats a failed trial, because a certificate in the chain may not be valid yet. */
+    private void checkCurrent() {
+        boolean due = hasPeers && !passed;
+        String why = due ? current.refusalAt(raftHost) : "";
+        passed |= due && why.isEmpty();
+        if (!why.isEmpty() && refusal.isEmpty()) {
+            LOG.error("the other nodes would refuse the TLS files of this node: {}", why);
+        }
+        refusal = why;
+    }
+
+    private void reload(List<String> found) {
         try {
             TlsContexts read = TlsContexts.load(files);
+            String why = hasPeers ? read.refusalAt(raftHost) : "";
             if (!found.equals(stamps())) {
                 return; // changed during the read; retry at the next poll
             }
+            if (!why.isEmpty() && current.refusalAt(raftHost).isEmpty()) {
+                refusal = why; // a restart would load these files
+                throw new TlsException("the other nodes would refuse this node: " + why);
+            }
             current = read;
+            passed = false;
             stamps = found;
             rejectedStamps = null;
             LOG.info(
                     "loaded a new certificate for new connections: {}, valid until {}",
                     read.certificate().getSubjectX500Principal(),
-                    read.certificate().getNotAfter().toInstant());
+                    read.firstToExpire().getNotAfter().toInstant());
         } catch (TlsException | RuntimeException e) {
             if (!found.equals(rejectedStamps)) {
                 LOG.error(
                         "keeping the current certificate, valid until {}, because the new"
                                 + " TLS files cannot be used: {}",
-                        current.certificate().getNotAfter().toInstant(),
+                        current.firstToExpire().getNotAfter().toInstant(),
                         e.getMessage());
             }
             rejectedStamps = found;

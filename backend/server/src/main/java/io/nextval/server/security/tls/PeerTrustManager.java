@@ -25,17 +25,17 @@ import javax.net.ssl.X509ExtendedTrustManager;
  */
 final class PeerTrustManager extends X509ExtendedTrustManager {
     private final X509ExtendedTrustManager chainVerifier;
-    private final X509Certificate own;
+    private final @Nullable X509Certificate own;
     private final @Nullable PeerHosts hosts;
 
     /**
      * @param chainVerifier verifies the certificate chain
-     * @param own this node's certificate
+     * @param own this node's certificate; null to check it like any other
      * @param hosts the hosts of all nodes; null on a port that clients connect to
      */
     PeerTrustManager(
             X509ExtendedTrustManager chainVerifier,
-            X509Certificate own,
+            @Nullable X509Certificate own,
             @Nullable PeerHosts hosts) {
         this.chainVerifier = chainVerifier;
         this.own = own;

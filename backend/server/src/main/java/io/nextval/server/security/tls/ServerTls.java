@@ -97,10 +97,14 @@ public final class ServerTls implements AutoCloseable {
         boolean alone = config.single() && config.join().isEmpty();
         String own = tls.ca() == null || alone ? null : config.raft().host();
         try {
-            return new ServerTls(
-                    tls.mode(),
+            CertificateReloader files =
                     new CertificateReloader(
-                            new TlsContexts.Files(cert, key, tls.ca(), own, hosts)));
+                            new TlsContexts.Files(cert, key, tls.ca(), own, hosts),
+                            config.raft().host());
+            if (config.peers().size() > 1 || !config.join().isEmpty()) {
+                files.foundPeers();
+            }
+            return new ServerTls(tls.mode(), files);
         } catch (TlsException e) {
             throw new StartupException(
                     StartupException.EXIT_USAGE, String.valueOf(e.getMessage()), e);
@@ -117,6 +121,13 @@ public final class ServerTls implements AutoCloseable {
         }
     }
 
+    /** Notes that the cluster has other nodes, as that of a single node has after it has grown. */
+    public void foundPeers() {
+        if (files != null) {
+            files.foundPeers();
+        }
+    }
+
     /** Returns the executor that computes handshakes with clients. */
     Executor clientHandshakes() {
         return clientHandshakes;
@@ -127,20 +138,19 @@ public final class ServerTls implements AutoCloseable {
         return files != null && files.current().peerServer() != null;
     }
 
-    /** Returns the Unix time at which this node's certificate expires; 0 if it has none. */
-    public long certificateEnds() {
-        CertificateReloader watched = files;
-        return watched == null
-                ? 0
-                : watched.current().certificate().getNotAfter().toInstant().getEpochSecond();
+    /** Returns the expiry of this node's certificate chain, and any fault of its files. */
+    public CertificateStatus certificate() {
+        return files == null ? CertificateStatus.NONE : files.status();
     }
 
-    /** Returns the Unix time at which this node's certificate became valid; 0 if it has none. */
-    public long certificateBegan() {
-        CertificateReloader watched = files;
-        return watched == null
-                ? 0
-                : watched.current().certificate().getNotBefore().toInstant().getEpochSecond();
+    /** Describes the failure of a connection that this node opened to another node. */
+    public String describeOutbound(Throwable failure) {
+        return files == null || !TlsFailures.isRefusedCertificate(failure)
+                ? TlsFailures.describe(failure)
+                : "it refuses the certificate of this node. If this node is new or has moved, run"
+                        + " ALTER CLUSTER ADD HOST '"
+                        + files.raftHost()
+                        + "' on the cluster; otherwise, the log of that node gives the reason";
     }
 
     /** Returns the settings with which this node's internal client connects to client ports. */

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.util.List;
 
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
@@ -30,7 +31,9 @@ import javax.net.ssl.X509ExtendedTrustManager;
  * @param clients for the client port
  * @param peerServer for inbound connections from nodes; null without {@code tls_ca}
  * @param peerClient for outbound connections to nodes; null without {@code tls_ca}
- * @param certificate this node's certificate
+ * @param own this node's certificate chain and key
+ * @param signed verifies a chain against {@code tls_ca}; null without that file
+ * @param firstToExpire see {@link ChainExpiry}
  * @param toCluster for the node's internal client
  * @param forwarding for connections that carry a client's bytes to another node; it presents no
  *     certificate, because a node's certificate may act for any user
@@ -39,7 +42,9 @@ record TlsContexts(
         SslContext clients,
         @Nullable SslContext peerServer,
         @Nullable SslContext peerClient,
-        X509Certificate certificate,
+        Credentials own,
+        @Nullable X509ExtendedTrustManager signed,
+        X509Certificate firstToExpire,
         SSLContext toCluster,
         SslContext forwarding) {
     private static final String[] PROTOCOLS = {"TLSv1.3", "TLSv1.2"};
@@ -60,15 +65,19 @@ record TlsContexts(
         Path ca = files.ca;
         X509ExtendedTrustManager signed =
                 ca == null ? null : Trust.in(PemFile.certificates("tls_ca", ca));
+        X509ExtendedTrustManager trust = signed == null ? Trust.inJvm() : signed;
+        X509Certificate firstToExpire =
+                ChainExpiry.first(own.chain(), List.of(trust.getAcceptedIssuers()));
         try {
             if (signed == null) {
-                PeerTrustManager jvm =
-                        new PeerTrustManager(Trust.inJvm(), certificate, files.hosts);
+                PeerTrustManager jvm = new PeerTrustManager(trust, certificate, files.hosts);
                 return new TlsContexts(
                         server(own).clientAuth(ClientAuth.NONE).build(),
                         null,
                         null,
-                        certificate,
+                        own,
+                        null,
+                        firstToExpire,
                         toCluster(null, jvm),
                         client(jvm).build());
             }
@@ -80,13 +89,25 @@ record TlsContexts(
                             .build(),
                     server(own).trustManager(peers).clientAuth(ClientAuth.REQUIRE).build(),
                     client(peers).keyManager(own.keyManager()).build(),
-                    certificate,
+                    own,
+                    signed,
+                    firstToExpire,
                     toCluster(own, peers),
                     client(peers).build());
         } catch (SSLException | IllegalArgumentException e) {
             throw new TlsException(
                     "tls_cert " + files.cert + " cannot be used: " + e.getMessage(), e);
         }
+    }
+
+    /** This node's certificate. */
+    X509Certificate certificate() {
+        return own.chain().get(0);
+    }
+
+    /** Returns why nodes that reach this one at the host would refuse it; empty if they do not. */
+    String refusalAt(String host) {
+        return signed == null ? "" : TrialHandshake.refusal(own, signed, host);
     }
 
     /**
@@ -136,7 +157,7 @@ record TlsContexts(
         }
     }
 
-    private static SslContextBuilder server(Credentials own) {
+    static SslContextBuilder server(Credentials own) {
         return SslContextBuilder.forServer(own.keyManager())
                 .sslProvider(SslProvider.JDK)
                 .protocols(PROTOCOLS);
@@ -146,7 +167,7 @@ record TlsContexts(
      * Disables the "HTTPS" host name check, because {@link PeerTrustManager} applies a stricter
      * one.
      */
-    private static SslContextBuilder client(PeerTrustManager check) {
+    static SslContextBuilder client(PeerTrustManager check) {
         return SslContextBuilder.forClient()
                 .sslProvider(SslProvider.JDK)
                 .protocols(PROTOCOLS)

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
 import java.security.cert.CertPathBuilderException;
 import java.security.cert.CertPathValidatorException;
+import java.security.cert.CertPathValidatorException.BasicReason;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
@@ -77,6 +78,14 @@ public final class TlsFailures {
             }
             if (e instanceof CertificateNotYetValidException) {
                 return "its certificate is not valid yet: " + e.getMessage();
+            }
+            if (e instanceof CertPathValidatorException invalid
+                    && (invalid.getReason() == BasicReason.EXPIRED
+                            || invalid.getReason() == BasicReason.NOT_YET_VALID)) {
+                if (invalid.getIndex() == 0) {
+                    continue; // the cause says which
+                }
+                return "a CA certificate in its chain is not valid now: " + e.getCause();
             }
             if (e instanceof CertPathBuilderException || e instanceof CertPathValidatorException) {
                 return "its certificate was not signed by tls_ca: " + e.getMessage();

@@ -66,6 +66,8 @@ class AnnouncedHostFaultIT {
         String wayOut = "ALTER CLUSTER ADD HOST '127.0.0.4'";
         TlsFaultIT.awaitLogged(first, "was refused at the Raft port", wayOut);
         TlsFaultIT.awaitLogged(fourth, "refuses the certificate of this node", wayOut);
+        TlsFaultIT.awaitLogged(fourth, "the TLS", "failed", wayOut);
+        assertThat(fourth.log()).doesNotContain("signed");
         Sql.execute(url(first), wayOut);
         awaitVote(first, "n4");
         assertNoClientIsLetIn(first, "127.0.0.1");
