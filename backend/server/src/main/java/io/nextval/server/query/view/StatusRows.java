@@ -109,9 +109,9 @@ final class StatusRows {
                 nodeStatus.connections(),
                 known(nodeStatus.diskFree()),
                 known(nodeStatus.diskSize()),
-                nodeStatus.certificateEnds() == 0
+                nodeStatus.certificate().ends() == 0
                         ? null
-                        : Instant.ofEpochSecond(nodeStatus.certificateEnds()),
+                        : Instant.ofEpochSecond(nodeStatus.certificate().ends()),
                 millis(node.roundTripNanos()));
     }
 
