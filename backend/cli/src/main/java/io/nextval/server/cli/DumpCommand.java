@@ -36,7 +36,7 @@ import java.util.concurrent.Callable;
             "Back up a cluster as a SQL script.",
             "The dump contains users, schemas, sequences, idempotency keys and"
                     + " accounts. Restore it with nextval restore.",
-            "Requires a superuser. The dump contains password verifiers, so store it" + " securely."
+            "Requires a superuser, or the user that the nodes' setting dump_user names. The dump contains password verifiers, so store it securely."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
@@ -188,7 +188,7 @@ final class DumpCommand implements Callable<Integer> {
         String state = String.valueOf(e.getSQLState());
         return switch (state) {
             case SqlState.INSUFFICIENT_PRIVILEGE ->
-                    "the user must be a superuser, because a dump contains all password"
+                    "the user must be a superuser or the nodes' dump_user, because a dump contains all password"
                             + " verifiers";
             case SqlState.UNDEFINED_TABLE ->
                     "the node runs an older version than this command; upgrade all nodes";

@@ -107,8 +107,9 @@ public final class ConfigLoader {
         @SuppressWarnings("unchecked")
         List<HostPort> join = (List<HostPort>) required(Setting.JOIN);
         if (!join.isEmpty() && !peers.isEmpty()) {
-            throw refused(
-                    "use --peers to create a cluster or --join to join an existing one, not both");
+            // Of the two, only joining is safe: it can never create a second cluster.
+            LOG.info("peers is ignored, because join is set");
+            peers = Map.of();
         }
         SecurityConfig security = security();
         NodeConfig config;
@@ -153,7 +154,8 @@ public final class ConfigLoader {
                     (String) required(Setting.SUPERUSER),
                     password,
                     (Boolean) required(Setting.INSECURE),
-                    new TlsConfig(given == null ? unsaid : given, cert, key, ca));
+                    new TlsConfig(given == null ? unsaid : given, cert, key, ca),
+                    (String) value(Setting.DUMP_USER));
         } catch (IllegalArgumentException e) {
             throw new StartupException(
                     StartupException.EXIT_USAGE, String.valueOf(e.getMessage()), e);

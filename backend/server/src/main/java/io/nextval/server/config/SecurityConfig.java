@@ -13,13 +13,15 @@ import java.nio.file.Path;
  *     null to generate one
  * @param insecure true if the node may accept remote connections without authentication
  * @param tls TLS for clients and between the nodes
+ * @param dumpUser name of a user who may read all that a dump contains; null if there is none
  */
 public record SecurityConfig(
         Auth auth,
         String superuser,
         @Nullable Path superuserPasswordFile,
         boolean insecure,
-        TlsConfig tls) {
+        TlsConfig tls,
+        @Nullable String dumpUser) {
     /** The default name of the first superuser. */
     public static final String SUPERUSER = "nextval";
 
@@ -33,5 +35,15 @@ public record SecurityConfig(
                     "auth=cert requires TLS and a CA certificate: set tls_cert, tls_key and"
                             + " tls_ca");
         }
+    }
+
+    /** Settings without a dump user. */
+    public SecurityConfig(
+            Auth auth,
+            String superuser,
+            @Nullable Path superuserPasswordFile,
+            boolean insecure,
+            TlsConfig tls) {
+        this(auth, superuser, superuserPasswordFile, insecure, tls, null);
     }
 }

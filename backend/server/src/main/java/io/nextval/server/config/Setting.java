@@ -53,7 +53,8 @@ public enum Setting {
             "Names and Raft addresses of all initial nodes, including this one, to bootstrap a new"
                     + " cluster. Must be the same on every node. Omit it for a single node. After"
                     + " the first start it is needed only if addresses have changed and the nodes"
-                    + " cannot find each other. Cannot be combined with join."),
+                    + " cannot find each other. If join is set too, the node takes only its own"
+                    + " address from this list, and never creates a cluster."),
     JOIN(
             SettingType.ADDRESSES,
             "",
@@ -81,6 +82,12 @@ public enum Setting {
             "File whose first line is the password of the first superuser, for auth=scram. Use the"
                     + " same password on every node. If it is not set, one node generates a"
                     + " password and prints it once to standard error."),
+    DUMP_USER(
+            SettingType.USER,
+            "",
+            "Name of a user who may run nextval dump without being a superuser. That user may read"
+                    + " every sequence and all that a dump contains, but gains no privilege to draw or"
+                    + " change anything. Must be the same on every node."),
     INSECURE(
             SettingType.BOOLEAN,
             "false",

@@ -104,6 +104,18 @@ final class ConfigLoaderTest {
         assertThat(config.single()).isFalse();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"n2", "n4"})
+    void aNodeWithPeersAndJoinOnlyJoins(String id) {
+        NodeConfig config =
+                ConfigLoader.load(
+                        Map.of(Setting.ID, id, Setting.PEERS, PEERS, Setting.INSECURE, "true"),
+                        Map.of("NEXTVAL_JOIN", "a:1"));
+        assertThat(config.peers()).isEmpty();
+        assertThat(config.join()).containsExactly(new HostPort("a", 1));
+        assertThat(config.raft()).hasToString(id.equals("n2") ? "b:1" : "127.0.0.1:7651");
+    }
+
     @Test
     void readsNoPeersAsASingleNode() {
         assertThat(ConfigLoader.load(Map.of(Setting.PEERS, ""), Map.of()).single()).isTrue();

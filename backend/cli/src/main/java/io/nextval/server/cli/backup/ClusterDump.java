@@ -119,7 +119,7 @@ public final class ClusterDump {
      * Writes the whole cluster, or nothing if it cannot be read.
      *
      * @return advice for the operator; empty if there is none
-     * @throws SQLException 42501 if the user is not a superuser
+     * @throws SQLException 42501 if the user is neither a superuser nor the dump user
      * @throws RenamedException if a rename invalidated the output, which then lacks its last line
      */
     public static String write(Connection cluster, DumpMargin margin, Writer out)

@@ -31,7 +31,7 @@ public final class Actors {
     }
 
     /** Resolves the user among those just read from the catalog. */
-    public static Actor of(SessionUser sessionUser, List<UserInfo> users) throws SqlException {
+    public Actor of(SessionUser sessionUser, List<UserInfo> users) throws SqlException {
         if (!sessionUser.loggedIn()) {
             return Actor.ANYBODY;
         }
@@ -43,7 +43,7 @@ public final class Actors {
         return of(sessionUser, (UserInfo) null);
     }
 
-    private static Actor of(SessionUser sessionUser, @Nullable UserInfo user) throws SqlException {
+    private Actor of(SessionUser sessionUser, @Nullable UserInfo user) throws SqlException {
         if (user == null) {
             throw new SqlException(
                     SqlState.INVALID_AUTHORIZATION,
@@ -52,6 +52,7 @@ public final class Actors {
                     "connect as another user",
                     0);
         }
-        return Actor.of(user.id(), user);
+        Actor actor = Actor.of(user.id(), user);
+        return user.name().equals(view.config().security().dumpUser()) ? actor.asDumpUser() : actor;
     }
 }

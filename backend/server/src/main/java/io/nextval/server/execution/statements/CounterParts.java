@@ -105,11 +105,11 @@ final class CounterParts {
 
     CompletableFuture<Frame> read(ShowCounters show, String sessionSchema, Actor actor) {
         Cursor from = Cursor.parse(show.cursor());
-        if (!actor.unlimited()) {
+        if (!actor.mayDump()) {
             return CompletableFuture.completedFuture(
                     FailureFrames.of(
                             SqlState.INSUFFICIENT_PRIVILEGE,
-                            "only superusers may read the data of a dump"));
+                            "only superusers and the dump_user may read the data of a dump"));
         } else if (from == null) {
             return CompletableFuture.completedFuture(
                     FailureFrames.of(

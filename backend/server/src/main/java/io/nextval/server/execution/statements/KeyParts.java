@@ -34,11 +34,11 @@ final class KeyParts {
     }
 
     CompletableFuture<Frame> read(long part, Actor actor) {
-        if (!actor.unlimited()) {
+        if (!actor.mayDump()) {
             return CompletableFuture.completedFuture(
                     FailureFrames.of(
                             SqlState.INSUFFICIENT_PRIVILEGE,
-                            "only superusers may read the data of a dump"));
+                            "only superusers and the dump_user may read the data of a dump"));
         } else if (part < 0 || part >= DumpedKeys.PARTS) {
             return CompletableFuture.completedFuture(
                     FailureFrames.of(

@@ -438,9 +438,9 @@ public final class StatementRouter implements AutoCloseable {
         }
     }
 
-    private static Outcome attempt(SessionUser sessionUser, Attempt attempt, CatalogNow now) {
+    private Outcome attempt(SessionUser sessionUser, Attempt attempt, CatalogNow now) {
         try {
-            Users users = new Users(now.users(), Actors.of(sessionUser, now.users()));
+            Users users = new Users(now.users(), actors.of(sessionUser, now.users()));
             return attempt(attempt, new PlanningContext(new Schemas(now.schemas()), users));
         } catch (SqlException e) {
             return new Answered(FailureFrames.of(e));

@@ -14,8 +14,10 @@ import org.jspecify.annotations.Nullable;
  * @param userId the user's id; {@link #NOBODY} without a login, in which case everything is allowed
  * @param superuser whether the user may do everything
  * @param monitor whether the user is a member of pg_monitor
+ * @param dumpUser whether the setting {@code dump_user} names the user. No command carries this, so
+ *     it allows only reads.
  */
-public record Actor(long userId, boolean superuser, boolean monitor) {
+public record Actor(long userId, boolean superuser, boolean monitor, boolean dumpUser) {
     /** The user id of anonymous clients, and the owner of the objects that they create. */
     public static final long NOBODY = 0;
 
@@ -24,14 +26,24 @@ public record Actor(long userId, boolean superuser, boolean monitor) {
 
     /** A user who is not a member of pg_monitor. */
     public Actor(long userId, boolean superuser) {
-        this(userId, superuser, false);
+        this(userId, superuser, false, false);
     }
 
     /** Returns the actor for an authenticated user; a dropped user has no role attributes. */
     public static Actor of(long userId, @Nullable UserInfo user) {
         return user == null
                 ? new Actor(userId, false)
-                : new Actor(userId, user.superuser(), user.monitor());
+                : new Actor(userId, user.superuser(), user.monitor(), false);
+    }
+
+    /** Returns the same user as the dump user. */
+    public Actor asDumpUser() {
+        return new Actor(userId, superuser, monitor, true);
+    }
+
+    /** True if the user may read all that a dump contains, with its verifiers and secrets. */
+    public boolean mayDump() {
+        return dumpUser || unlimited();
     }
 
     /**
@@ -62,7 +74,9 @@ public record Actor(long userId, boolean superuser, boolean monitor) {
      * io.nextval.server.command.value.Privileges}, on the sequence.
      */
     public boolean may(int anyOf, SequenceInfo sequence) {
-        return unlimited() || sequence.allows(userId, anyOf);
+        return unlimited()
+                || (dumpUser && (anyOf & Privileges.SELECT) != 0)
+                || sequence.allows(userId, anyOf);
     }
 
     /** True if the user has one of the privileges on the schema. */

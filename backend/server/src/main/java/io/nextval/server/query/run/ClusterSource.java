@@ -253,6 +253,8 @@ public final class ClusterSource implements QuerySource {
             case ZONE -> config.zone();
             case AUTH -> lower(config.security().auth());
             case SUPERUSER -> config.security().superuser();
+            case DUMP_USER ->
+                    config.security().dumpUser() == null ? "" : config.security().dumpUser();
             case INSECURE -> String.valueOf(config.security().insecure());
             case TLS -> lower(config.security().tls().mode());
             case TLS_CERT -> path(config.security().tls().cert());

@@ -39,8 +39,8 @@ import java.util.stream.Stream;
 
 /**
  * The rows that {@code nextval dump} reads: the statements that recreate each user, schema and
- * sequence. They contain password verifiers, so only superusers may read them. A sequence's row
- * reflects a single index of its group's log.
+ * sequence. They contain password verifiers, so only superusers and the dump user may read them. A
+ * sequence's row reflects a single index of its group's log.
  */
 public final class DumpRows {
     /** This many names fit into one statement, however long they are. */
@@ -61,11 +61,11 @@ public final class DumpRows {
     }
 
     static Stream<@Nullable Object[]> of(CatalogView view, Execution run) {
-        if (!run.session().actor().unlimited()) {
+        if (!run.session().actor().mayDump()) {
             throw new QueryException(
                     SqlState.INSUFFICIENT_PRIVILEGE,
                     "permission denied for view " + view.viewName(),
-                    "only superusers may read the dump views");
+                    "only superusers and the dump_user may read the dump views");
         }
         CatalogState catalog = run.data().catalog();
         DumpRows rows = new DumpRows(catalog);

@@ -279,7 +279,7 @@ public final class CounterStatements {
     }
 
     private static Frame secretOf(SequenceInfo info, Actor actor) {
-        if (!actor.unlimited() && actor.userId() != info.owner()) {
+        if (!actor.mayDump() && actor.userId() != info.owner()) {
             return FailureFrames.of(
                     SqlState.INSUFFICIENT_PRIVILEGE, "must be owner of sequence " + info.name());
         }

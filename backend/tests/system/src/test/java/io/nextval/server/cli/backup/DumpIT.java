@@ -25,6 +25,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -69,7 +70,12 @@ final class DumpIT {
                 new NodeConfig(id, directory.resolve(id), ANY, null, ANY, ANY, Map.of())
                         .with(
                                 new SecurityConfig(
-                                        Auth.SCRAM, "boss", password, false, TlsConfig.OFF));
+                                        Auth.SCRAM,
+                                        "boss",
+                                        password,
+                                        false,
+                                        TlsConfig.OFF,
+                                        "backup"));
         Node node = Node.start(config);
         assertThat(node.awaitReady(Duration.ofSeconds(60))).isTrue();
         return node;
@@ -278,6 +284,57 @@ final class DumpIT {
         assertThat(next(used, "set_back")).isEqualTo(10_000_007);
         assertThat(Run.of("import", "--from", old, "--to", used).done().out())
                 .contains("2 sequences: 2 left alone");
+    }
+
+    /** An exact dump, with only the length of packed keys and accounts, which contain times. */
+    private static String timeless(String url) {
+        return Pattern.compile("(?<=ADD ACCOUNTS '|ADD KEYS ')[^']*")
+                .matcher(contents(Run.of("dump", url, "--margin=0").done().out()))
+                .replaceAll(packed -> String.valueOf(packed.group().length()));
+    }
+
+    @Test
+    void theDumpUserDumpsWhatASuperuserDoesAndChangesNothing() throws Exception {
+        try (Node node = node("n1")) {
+            run(
+                    url(node),
+                    List.of(
+                            "CREATE USER backup PASSWORD 'hush'",
+                            "CREATE SCHEMA shop",
+                            "CREATE SEQUENCE shop.orders",
+                            "SELECT number_for('shop.orders', 'keyed')",
+                            "CREATE SEQUENCE tickets FORMAT 'T-{X:8}' WITH ACCOUNTS",
+                            "SELECT number_for('tickets', 'seat 1')",
+                            "CREATE SEQUENCE receipts WITH SERIES WITH ACCOUNTS",
+                            "SELECT number_for('receipts', 'sale 1', series => 'paris')",
+                            "CREATE SEQUENCE invoices WITH ACCOUNTS",
+                            "SELECT number_for('invoices', 'order 1')",
+                            "SELECT number_for('invoices', 'order 2')",
+                            "SELECT void('invoices', 1, 'cancelled')",
+                            "SELECT forget('invoices', 1)"));
+            String backup = "jdbc:nextval://" + node.clientAddress() + "?user=backup&password=hush";
+            String whole = timeless(url(node));
+
+            for (String change :
+                    List.of(
+                            "SELECT nextval('shop.orders')",
+                            "SELECT setval('shop.orders', 9)",
+                            "SELECT number_for('invoices', 'order 3')",
+                            "SELECT settle('invoices', key => 'order 2')",
+                            "SELECT void('invoices', 2, 'no')",
+                            "SELECT forget('invoices', 2)",
+                            "ALTER SEQUENCE shop.orders RESTART",
+                            "DROP SEQUENCE tickets",
+                            "CREATE SEQUENCE shop.mine",
+                            "GRANT USAGE ON SEQUENCE tickets TO backup",
+                            "ALTER USER backup SUPERUSER",
+                            "ALTER CLUSTER ADD HOST 'db4'")) {
+                assertThat(Run.of("sql", backup, "-c", change).err()).as(change).contains("42501");
+            }
+            assertThat(timeless(backup))
+                    .contains("SCRAM-SHA-256", "SECRET", "paris")
+                    .isEqualTo(whole);
+        }
     }
 
     @Test
