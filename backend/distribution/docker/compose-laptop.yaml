@@ -8,7 +8,9 @@
 #   psql -h 127.0.0.1 -U postgres shop -c "SELECT id, customer, code FROM invoice"
 #
 # The database: jdbc:postgresql://127.0.0.1:5432/shop?user=postgres   (POSTGRES_PORT changes the port)
-# The node:     jdbc:nextval://127.0.0.1:7650/public                  (NEXTVAL_PORT_1 changes the port)
+# The node:     jdbc:nextval://127.0.0.1:7650/public                  (NEXTVAL_PORT_1)
+#               psql -h 127.0.0.1 -p 7654 nextval                     (NEXTVAL_POSTGRES_PORT_1)
+#               http://127.0.0.1:7652                                 (NEXTVAL_HTTP_PORT_1)
 #
 # `down --volumes` deletes the invoices and their counters together.
 name: nextval-laptop
@@ -52,9 +54,12 @@ services:
     environment:
       NEXTVAL_AUTH: trust
       NEXTVAL_INSECURE: "true"
+      NEXTVAL_POSTGRES: 0.0.0.0:5432
       NEXTVAL_JAVA_OPTS: -Xmx512m
     ports:
       - "127.0.0.1:${NEXTVAL_PORT_1:-7650}:7650"
+      - "127.0.0.1:${NEXTVAL_HTTP_PORT_1:-7652}:7652"
+      - "127.0.0.1:${NEXTVAL_POSTGRES_PORT_1:-7654}:5432"
     volumes:
       - node:/var/lib/nextval
 

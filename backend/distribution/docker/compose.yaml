@@ -8,12 +8,19 @@
 #   docker compose -f docker/compose.yaml logs | grep password
 #
 # From this machine: jdbc:nextval://localhost:7650,localhost:7660,localhost:7670/public
+# PostgreSQL clients use the ports 7654, 7664 and 7674, and HTTP clients 7652, 7662 and 7672.
 # From a container in the same network: jdbc:nextval://n1,n2,n3/public?tls=disable
 #
 # NEXTVAL_INSECURE lets the nodes communicate without mutual TLS, so any container in their network
 # can act as a node. Attach only fully trusted containers to it. Clients must still log in.
 # docs/operate/tls.md explains how to create certificates; mount them and set
 # NEXTVAL_TLS_CERT, NEXTVAL_TLS_KEY and NEXTVAL_TLS_CA instead of NEXTVAL_INSECURE.
+#
+# The project's name is part of the names of the volumes, so under another name the nodes create a
+# new, empty cluster. This is the name that Compose gave to installations of 0.7.0 and earlier. If
+# another project on this machine has it, pass `-p NAME` to every command.
+name: docker
+
 x-node: &node
   image: nextval/nextval:0.8.0
   pull_policy: never
@@ -27,6 +34,7 @@ x-node: &node
 x-settings: &settings
   NEXTVAL_PEERS: n1=n1:7651,n2=n2:7651,n3=n3:7651
   NEXTVAL_INSECURE: "true"
+  NEXTVAL_POSTGRES: 0.0.0.0:5432
   # Without a memory limit, each node would take up to half of the machine's memory.
   NEXTVAL_JAVA_OPTS: -Xmx512m
 
@@ -45,6 +53,8 @@ services:
       NEXTVAL_ID: n1
     ports:
       - "127.0.0.1:${NEXTVAL_PORT_1:-7650}:7650"
+      - "127.0.0.1:${NEXTVAL_HTTP_PORT_1:-7652}:7652"
+      - "127.0.0.1:${NEXTVAL_POSTGRES_PORT_1:-7654}:5432"
     volumes:
       - n1:/var/lib/nextval
   n2:
@@ -55,6 +65,8 @@ services:
       NEXTVAL_ID: n2
     ports:
       - "127.0.0.1:${NEXTVAL_PORT_2:-7660}:7650"
+      - "127.0.0.1:${NEXTVAL_HTTP_PORT_2:-7662}:7652"
+      - "127.0.0.1:${NEXTVAL_POSTGRES_PORT_2:-7664}:5432"
     volumes:
       - n2:/var/lib/nextval
   n3:
@@ -65,6 +77,8 @@ services:
       NEXTVAL_ID: n3
     ports:
       - "127.0.0.1:${NEXTVAL_PORT_3:-7670}:7650"
+      - "127.0.0.1:${NEXTVAL_HTTP_PORT_3:-7672}:7652"
+      - "127.0.0.1:${NEXTVAL_POSTGRES_PORT_3:-7674}:5432"
     volumes:
       - n3:/var/lib/nextval
 

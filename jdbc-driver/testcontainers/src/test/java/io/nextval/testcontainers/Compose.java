@@ -15,6 +15,10 @@ import java.util.concurrent.TimeUnit;
 
 /** A project of compose, run by its program; closing it removes containers and volumes. */
 final class Compose implements AutoCloseable {
+    static final String JDBC = "NEXTVAL_PORT_";
+    static final String HTTP = "NEXTVAL_HTTP_PORT_";
+    static final String POSTGRES = "NEXTVAL_POSTGRES_PORT_";
+
     private static final long MINUTES_MAX = 2;
 
     private final List<String> command;
@@ -27,9 +31,11 @@ final class Compose implements AutoCloseable {
         this.file = file;
         List<ServerSocket> held = new ArrayList<>();
         for (int i = 1; i <= nodes; i++) {
-            ServerSocket socket = new ServerSocket(0);
-            held.add(socket);
-            ports.put("NEXTVAL_PORT_" + i, String.valueOf(socket.getLocalPort()));
+            for (String variable : List.of(JDBC, HTTP, POSTGRES)) {
+                ServerSocket socket = new ServerSocket(0);
+                held.add(socket);
+                ports.put(variable + i, String.valueOf(socket.getLocalPort()));
+            }
         }
         for (ServerSocket socket : held) {
             socket.close();
@@ -62,9 +68,17 @@ final class Compose implements AutoCloseable {
         return project;
     }
 
+    /** The nodes' ports on this machine, by the prefix of their variables. */
+    List<Integer> ports(String prefix) {
+        return ports.entrySet().stream()
+                .filter(port -> port.getKey().startsWith(prefix))
+                .map(port -> Integer.parseInt(port.getValue()))
+                .toList();
+    }
+
     String addresses() {
         StringJoiner joined = new StringJoiner(",");
-        ports.values().forEach(port -> joined.add("localhost:" + port));
+        ports(JDBC).forEach(port -> joined.add("localhost:" + port));
         return joined.toString();
     }
 

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
 import com.github.dockerjava.api.model.Container;
 
 import org.junit.jupiter.api.Test;
@@ -12,6 +14,7 @@ import org.testcontainers.DockerClientFactory;
 import org.testcontainers.junit.jupiter.Testcontainers;
 
 import java.io.IOException;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -35,6 +38,9 @@ class ComposeIT {
 
     private static final Pattern PASSWORD = Pattern.compile("is nextval, its password (\\w+)");
 
+    /** The first message of a PostgreSQL client, which a server without TLS answers with N. */
+    private static final byte[] SSL_REQUEST = {0, 0, 0, 8, 4, (byte) 210, 22, 47};
+
     @Test
     void keepsDrawingWhenANodeIsKilled() throws Exception {
         List<String> command = Compose.command();
@@ -42,6 +48,13 @@ class ComposeIT {
         try (Compose compose = new Compose(command, FILE, 3)) {
             compose.run("up", "--no-build", "-d");
             awaitHealthy(compose.project(), 3);
+            for (int port : compose.ports(Compose.HTTP)) {
+                assertThat(answer(port, "GET /health/live HTTP/1.0\r\n\r\n".getBytes(US_ASCII)))
+                        .contains(" 200 ");
+            }
+            for (int port : compose.ports(Compose.POSTGRES)) {
+                assertThat(answer(port, SSL_REQUEST)).isEqualTo("N");
+            }
             Matcher password = PASSWORD.matcher(compose.run("logs", "--no-color"));
             assertThat(password.find()).as("the password that was made up").isTrue();
             String url = "jdbc:nextval://" + compose.addresses() + "/public";
@@ -57,6 +70,15 @@ class ComposeIT {
                 compose.run("kill", "n2");
                 draw(connection, 201, 300);
             }
+        }
+    }
+
+    /** The first bytes that a port sends in reply. */
+    private static String answer(int port, byte[] request) throws IOException {
+        try (Socket socket = new Socket("127.0.0.1", port)) {
+            socket.getOutputStream().write(request);
+            byte[] reply = new byte[64];
+            return new String(reply, 0, Math.max(0, socket.getInputStream().read(reply)), US_ASCII);
         }
     }
 
