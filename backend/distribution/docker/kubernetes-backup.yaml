@@ -1,8 +1,15 @@
-# An hourly, compressed dump of the cluster of kubernetes.yaml, on a volume of its own. See docs/operate/backup.md.
+# An hourly dump of the cluster of kubernetes.yaml, on a volume of its own. See docs/operate/backup.md.
+# The job logs in as the superuser, because an existing installation has no other user for it.
+#
+# Generated from the Helm chart in docker/chart.
+---
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:
   name: nextval-backup
+  annotations:
+    # The dumps outlast `helm uninstall`.
+    helm.sh/resource-policy: keep
 spec:
   accessModes:
     - ReadWriteOnce
@@ -60,11 +67,11 @@ spec:
                 - name: NEXTVAL_BACKUP_KEEP_MONTHLY
                   value: "120"
               resources:
+                limits:
+                  memory: 1Gi
                 requests:
                   cpu: 250m
                   memory: 512Mi
-                limits:
-                  memory: 1Gi
               securityContext:
                 allowPrivilegeEscalation: false
                 readOnlyRootFilesystem: true
@@ -86,7 +93,7 @@ spec:
             # Without the nodes' private key.
             - name: secret
               secret:
-                secretName: nextval
+                secretName: "nextval"
                 defaultMode: 288 # 0440
                 items:
                   - key: password

@@ -1,38 +1,7 @@
-# Three nodes in a Kubernetes cluster, each with its own volume. docs/operate/containers.md explains how to
-# start and scale the cluster and how to replace a node. Build the image from the Dockerfile here.
+# Three nodes, each with its own volume, for an installation without Helm. Before you apply this file,
+# set `image`, and set `replicas` to the number of your nodes. See docs/operate/containers.md.
 #
-# The secret `nextval` has the nodes' certificate (for *.nextval-nodes.default.svc.cluster.local and
-# `nextval`), its key, the CA certificate, and the first user's password.
-#
-# Applications in the cluster connect to jdbc:nextval://nextval/public.
-apiVersion: v1
-kind: Service
-metadata:
-  name: nextval
-  labels: &labels
-    app: nextval
-spec:
-  selector: *labels
-  ports:
-    - name: clients
-      port: 7650
----
-# Headless service for the pods' DNS names. Nodes must resolve each other before they are ready.
-apiVersion: v1
-kind: Service
-metadata:
-  name: nextval-nodes
-  labels: &labels
-    app: nextval
-spec:
-  clusterIP: None
-  publishNotReadyAddresses: true
-  selector: *labels
-  ports:
-    - name: clients
-      port: 7650
-    - name: nodes
-      port: 7651
+# Generated from the Helm chart in docker/chart.
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
@@ -44,11 +13,48 @@ spec:
     matchLabels:
       app: nextval
 ---
+apiVersion: v1
+kind: Service
+metadata:
+  name: nextval
+  labels:
+    app: nextval
+spec:
+  selector:
+    app: nextval
+  ports:
+    - name: clients
+      port: 7650
+    - name: postgres
+      port: 5432
+      # By name, so that a pod of an older template, which lacks the port, gets no connections.
+      targetPort: postgres
+    - name: http
+      port: 7652
+---
+# Headless service for the pods' DNS names. Nodes must resolve each other before they are ready.
+apiVersion: v1
+kind: Service
+metadata:
+  name: nextval-nodes
+  labels:
+    app: nextval
+spec:
+  clusterIP: None
+  publishNotReadyAddresses: true
+  selector:
+    app: nextval
+  ports:
+    - name: clients
+      port: 7650
+    - name: nodes
+      port: 7651
+---
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   name: nextval
-  labels: &labels
+  labels:
     app: nextval
 spec:
   serviceName: nextval-nodes
@@ -57,14 +63,16 @@ spec:
   # need all pods at once.
   podManagementPolicy: Parallel
   # With Parallel, a RollingUpdate deletes a pod even while another is down, and ignores the
-  # PodDisruptionBudget. The script `rollout` beside this file evicts the pods instead.
+  # PodDisruptionBudget. The script docker/rollout evicts the pods instead.
   updateStrategy:
     type: OnDelete
   selector:
-    matchLabels: *labels
+    matchLabels:
+      app: nextval
   template:
     metadata:
-      labels: *labels
+      labels:
+        app: nextval
     spec:
       # A node transfers its leaderships and exits within 8 seconds of SIGTERM.
       terminationGracePeriodSeconds: 20
@@ -84,11 +92,35 @@ spec:
           requiredDuringSchedulingIgnoredDuringExecution:
             - topologyKey: kubernetes.io/hostname
               labelSelector:
-                matchLabels: *labels
+                matchLabels:
+                  app: nextval
+      topologySpreadConstraints:
+        - topologyKey: topology.kubernetes.io/zone
+          maxSkew: 1
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels:
+              app: nextval
       containers:
         - name: nextval
           image: nextval/nextval:0.8.0
+          # A node with an empty volume joins, except while docker/create-cluster allows a new
+          # cluster. The permission expires, in case that script is killed before it withdraws it.
+          command:
+            - /bin/sh
+            - -c
+            - |
+              if [ -n "${CREATE_UNTIL:-}" ] && [ "$(date +%s)" -lt "$CREATE_UNTIL" ]; then
+                export NEXTVAL_PEERS="$CREATE_PEERS" NEXTVAL_JOIN=
+              fi
+              exec /opt/nextval/bin/nextval server
           env:
+            - name: CREATE_UNTIL
+              valueFrom:
+                configMapKeyRef: {name: nextval-creation, key: until, optional: true}
+            - name: CREATE_PEERS
+              valueFrom:
+                configMapKeyRef: {name: nextval-creation, key: peers, optional: true}
             - name: NAMESPACE
               valueFrom:
                 fieldRef:
@@ -103,10 +135,11 @@ spec:
               value: $(NEXTVAL_ID).$(NODES)
             - name: NEXTVAL_RAFT
               value: $(NEXTVAL_ID).$(NODES):7651
-            - name: NEXTVAL_PEERS
-              value: "nextval-0=nextval-0.$(NODES):7651,\
-                nextval-1=nextval-1.$(NODES):7651,\
-                nextval-2=nextval-2.$(NODES):7651"
+            # The same for any number of nodes, so that adding a node restarts no other.
+            - name: NEXTVAL_JOIN
+              value: nextval-0.$(NODES):7651,nextval-1.$(NODES):7651,nextval-2.$(NODES):7651
+            - name: NEXTVAL_POSTGRES
+              value: 0.0.0.0:5432
             # Use a subdirectory: the root of the volume is not owned by the node alone.
             - name: NEXTVAL_DATA
               value: /var/lib/nextval/data
@@ -125,6 +158,8 @@ spec:
               containerPort: 7651
             - name: health
               containerPort: 7652
+            - name: postgres
+              containerPort: 5432
           readinessProbe:
             httpGet:
               path: /health/ready
@@ -140,11 +175,11 @@ spec:
             timeoutSeconds: 5
             failureThreshold: 6
           resources:
+            limits:
+              memory: 1536Mi
             requests:
               cpu: "1"
               memory: 1Gi
-            limits:
-              memory: 1536Mi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -162,7 +197,7 @@ spec:
       volumes:
         - name: secret
           secret:
-            secretName: nextval
+            secretName: "nextval"
             defaultMode: 288 # 0440
         - name: tmp
           emptyDir: {}

@@ -82,6 +82,7 @@
       <directory>docker</directory>
       <outputDirectory>docker</outputDirectory>
       <excludes>
+        <exclude>create-cluster</exclude>
         <exclude>entrypoint</exclude>
         <exclude>healthcheck</exclude>
         <exclude>rollout</exclude>
@@ -93,6 +94,7 @@
       <directory>docker</directory>
       <outputDirectory>docker</outputDirectory>
       <includes>
+        <include>create-cluster</include>
         <include>entrypoint</include>
         <include>healthcheck</include>
         <include>rollout</include>

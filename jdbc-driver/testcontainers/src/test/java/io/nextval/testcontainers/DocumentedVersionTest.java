@@ -35,6 +35,9 @@ class DocumentedVersionTest {
         assertNamesThisVersion("backend/distribution/docker/kubernetes.yaml");
         assertNamesThisVersion("backend/distribution/docker/kubernetes-backup.yaml");
         assertNamesThisVersion("backend/distribution/docker/Dockerfile");
+        assertNamesThisVersion("backend/distribution/docker/chart/values.yaml");
+        assertThat(Files.readAllLines(ROOT.resolve("backend/distribution/docker/chart/Chart.yaml")))
+                .contains("version: " + VERSION, "appVersion: " + VERSION);
     }
 
     @ParameterizedTest

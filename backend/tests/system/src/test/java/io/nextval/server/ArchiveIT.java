@@ -53,11 +53,15 @@ final class ArchiveIT {
 
     @Test
     void hasTheFilesForDockerAndKubernetes() throws IOException {
-        for (Path source : list(SourceTree.DOCKER)) {
-            assertThat(home().resolve("docker").resolve(source.getFileName()))
+        for (Path source : ManualTest.files(SourceTree.DOCKER, "")) {
+            if (Files.isDirectory(source)) {
+                continue;
+            }
+            assertThat(home().resolve("docker").resolve(SourceTree.DOCKER.relativize(source)))
                     .hasSameBinaryContentAs(source);
         }
         assertThat(home().resolve("docker/rollout")).isExecutable();
+        assertThat(home().resolve("docker/create-cluster")).isExecutable();
         assertThat(home().resolve(".dockerignore")).isRegularFile();
         for (String page :
                 List.of("operate/containers.md", "develop/testing.md", "operate/backup.md")) {

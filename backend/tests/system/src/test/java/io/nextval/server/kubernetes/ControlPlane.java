@@ -78,6 +78,7 @@ final class ControlPlane implements AutoCloseable {
                 "--service-account-issuer=test",
                 "--service-account-key-file=node.pem",
                 "--service-account-signing-key-file=node.key",
+                "--feature-gates=PodTopologyLabelsAdmission=true",
                 "--disable-admission-plugins=ServiceAccount");
         start("kubectl", "--kubeconfig=" + config(), "proxy", "--port=" + proxyPort);
         await("the API server")

@@ -7,6 +7,7 @@ import io.nextval.server.manual.OperatingPage;
 import io.nextval.testkit.ClientProcess;
 import io.nextval.testkit.Distribution;
 import io.nextval.testkit.Leftovers;
+import io.nextval.testkit.SourceTree;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -16,15 +17,19 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.yaml.snakeyaml.Yaml;
 
 import java.io.IOException;
+import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -45,10 +50,12 @@ final class KubernetesFaultIT {
     static final String PROGRAMS = "nextval.kubernetes";
 
     private static final String PASSWORD = "secret";
+    private static final String NAMES = "DNS:nextval,DNS:*.nextval-nodes.default.svc.cluster.local";
+    private static final String HELM_UPGRADE = "helm upgrade nextval docker/chart --reuse-values";
     private static final String ROLLED_OUT = "docker/rollout";
     private static final String ROLLING_UPDATE =
             "kubectl patch statefulset/nextval -p 'spec: {updateStrategy: {type: RollingUpdate,"
-                    + " rollingUpdate: {partition: 0}}}'";
+                    + " rollingUpdate: {partition: 3}}}'";
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory = Path.of("");
@@ -63,16 +70,9 @@ final class KubernetesFaultIT {
         page = OperatingPage.read("kubernetes");
         api = new ControlPlane(Path.of(System.getProperty(PROGRAMS)), directory);
         pods = new Pods(api, directory);
-        Path docker = Files.createDirectories(directory.resolve("docker"));
-        for (String file : List.of("kubernetes.yaml", "rollout")) {
-            Files.copy(
-                    Pod.DOCKER.resolve(file),
-                    docker.resolve(file),
-                    StandardCopyOption.COPY_ATTRIBUTES);
-        }
+        runWithoutPods("cp -R '" + Distribution.find().directory() + "/docker' .");
         Files.writeString(directory.resolve("password"), PASSWORD + "\n");
-        String names = "DNS:nextval,DNS:*.nextval-nodes.default.svc.cluster.local";
-        assertThat(start(OperatingPage.certificates(names)).waitFor()).isZero();
+        assertThat(start(OperatingPage.certificates(NAMES)).waitFor()).isZero();
         api.start();
     }
 
@@ -84,25 +84,33 @@ final class KubernetesFaultIT {
 
     @Test
     void eachCommandDoesWhatThePageSays() throws Exception {
-        run(page.block("start"));
-        try (ClientProcess application =
-                new ClientProcess(
-                        List.of(pods.names(), "-Dsun.net.inetaddr.ttl=-1"),
-                        CountingApplication.class.getName(),
-                        List.of(url(), PASSWORD),
-                        line -> roundMillis.add(Long.parseLong(line)))) {
-            awaitNumbers(application);
-            follow("join", 3, 3, application);
+        run(
+                """
+                kubectl create -f - <<'END'
+                apiVersion: v1
+                kind: Node
+                metadata: {name: here, labels: {topology.kubernetes.io/zone: east}}
+                END
+                """);
+        run(page.block("start").replace("image=IMAGE", "image=IMAGE,zones.fromPodLabel=true"));
+        try (ClientProcess application = application()) {
+            int made = pods.made();
+            run(HELM_UPGRADE + "; " + ROLLED_OUT);
+            assertThat(refused("docker/create-cluster")).contains("already created");
+            assertThat(pods.made()).as("pods after a second apply").isEqualTo(made);
+            assertEachPodServesPostgres();
+            run(
+                    "until nextval sql -c 'SELECT zone FROM nextval.nodes' | grep east; do sleep 1; done");
+
             follow("replace", 1, 3, application);
             follow("grow", 1, 4, application);
+            assertThat(refused(HELM_UPGRADE + " --set nodes=3")).contains("nextval-3 still serves");
             follow("remove", 0, 3, application);
+            follow("backup", 3, 3, application);
+            runTheBackupJob();
+            scrapeEachPod();
+            renewTheCertificate();
             upgradeWhileAPodIsDown(application);
-            run(ROLLING_UPDATE);
-            follow("patch", 0, 3, application);
-            assertThat(
-                            run(
-                                    "kubectl get statefulset/nextval -o jsonpath={.spec.updateStrategy.type}"))
-                    .isEqualTo("OnDelete");
             run("until nextval status; do sleep 1; done");
             assertThat(run("nextval sql -c 'SELECT event FROM nextval.events'"))
                     .as("what happened since the upgrade")
@@ -112,7 +120,247 @@ final class KubernetesFaultIT {
         }
         assertThat(run("cat nextval-?.log").lines().filter(line -> line.contains(" WARN ")))
                 .noneMatch(line -> line.contains("TLS") || line.contains("Raft port"));
+        loseAllVolumes();
+        page.block("adopt"); // helmAdoptsAnInstallationOfAnEarlierRelease runs it
         page.assertAllWereRun();
+    }
+
+    @Test
+    void helmAdoptsAnInstallationOfAnEarlierRelease() throws Exception {
+        run(page.block("start").substring(0, page.block("start").indexOf("helm")));
+        run("kubectl apply -f " + earlier("kubernetes.yaml") + "; " + ROLLED_OUT);
+        try (ClientProcess application = application()) {
+            run(earlierJoinStep() + "; kubectl apply -f " + earlier("kubernetes.yaml"));
+            run(ROLLING_UPDATE);
+            follow("adopt", 3, 3, application);
+            assertThat(nodeTemplate().variables("nextval-0"))
+                    .containsKeys("NEXTVAL_PEERS", "NEXTVAL_JOIN");
+            assertThat(object("statefulset/nextval").text("spec.updateStrategy.type"))
+                    .isEqualTo("OnDelete");
+            assertEachPodServesPostgres();
+            assertThat(run("docker/create-cluster")).contains("already running");
+            follow("grow", 1, 4, application);
+        }
+    }
+
+    @Test
+    void thePlainManifestsComeFromTheChartAndApplyOverEarlierOnes() throws Exception {
+        runWithoutPods(SourceTree.DISTRIBUTION + "/src/build/manifests .");
+        for (String file : List.of("kubernetes.yaml", "kubernetes-backup.yaml")) {
+            assertThat(Pod.DOCKER.resolve(file))
+                    .as("written by backend/distribution/src/build/manifests")
+                    .hasSameTextualContentAs(directory.resolve(file));
+            runWithoutPods("kubectl apply -f " + earlier(file));
+        }
+        runWithoutPods(earlierJoinStep());
+        String apply = "kubectl apply -f docker/kubernetes.yaml -f docker/kubernetes-backup.yaml";
+        String specs = "kubectl get statefulset,cronjob,service,pdb -o 'jsonpath={.items[*].spec}'";
+
+        runWithoutPods(apply);
+        String first = runWithoutPods(specs);
+        runWithoutPods(apply);
+
+        assertThat(runWithoutPods(specs)).isEqualTo(first);
+        assertThat(nodeTemplate().variables("nextval-0"))
+                .doesNotContainKey("NEXTVAL_PEERS")
+                .hasEntrySatisfying("NEXTVAL_JOIN", join -> assertThat(join).doesNotContain("$"));
+    }
+
+    @Test
+    void eachValueReachesItsObject() throws Exception {
+        createPodMonitorKind();
+        runWithoutPods(
+                """
+                kubectl create namespace shop
+                helm install nextval docker/chart -f - <<'END'
+                {image: 'registry.example/nextval:1', imagePullSecrets: [pull], namespace: shop, nodes: 5,
+                 resources: {limits: {memory: 4Gi}}, storage: {size: 20Gi, className: fast},
+                 existingSecret: mine, env: {NEXTVAL_SLOW_CALL: 2000000},
+                 zones: {whenUnsatisfiable: DoNotSchedule, fromPodLabel: true},
+                 backup: {enabled: true, schedule: '5 * * * *', keep: 7, existingSecret: dumper,
+                          storage: {size: 30Gi, className: slow}},
+                 metrics: {enabled: true, interval: 9s, existingSecret: scraper, labels: {team: a}}}
+                END
+                """);
+        assertThat(runWithoutPods("kubectl get statefulset,cronjob,pdb,pvc,podmonitor -o name"))
+                .isEqualTo("");
+        Manifest set = object("-n shop statefulset/nextval").at("spec");
+        assertThat(set.text("replicas")).isEqualTo("5");
+        assertThat(set.text("volumeClaimTemplates"))
+                .contains("storage=20Gi", "storageClassName=fast");
+        assertThat(set.text("template"))
+                .contains(
+                        "image=registry.example/nextval:1",
+                        "[{name=pull}]",
+                        "memory=4Gi",
+                        "secretName=mine",
+                        "name=NEXTVAL_SLOW_CALL, value=2000000",
+                        "whenUnsatisfiable=DoNotSchedule",
+                        "name=NEXTVAL_ZONE");
+        assertThat(object("-n shop cronjob/nextval-backup").text("spec"))
+                .contains(
+                        "image=registry.example/nextval:1",
+                        "[{name=pull}]",
+                        "schedule=5 * * * *",
+                        "KEEP, value=7",
+                        "secretName=mine",
+                        "secretName=dumper");
+        assertThat(object("-n shop podmonitor/nextval").content().toString())
+                .contains("interval=9s", "name=scraper", "name=mine", "team=a");
+        assertThat(runWithoutPods("! " + HELM_UPGRADE + " --set replicas=4")).contains("replicas");
+
+        runWithoutPods("helm uninstall nextval");
+        assertThat(object("-n shop pvc/nextval-backup").text("spec"))
+                .contains("storage=30Gi", "storageClassName=slow");
+    }
+
+    /** A file of release 0.7.0. */
+    private static Path earlier(String file) throws URISyntaxException {
+        return Path.of(
+                Objects.requireNonNull(KubernetesFaultIT.class.getResource("0.7.0/" + file))
+                        .toURI());
+    }
+
+    /** The last step of an installation of 0.7.0. */
+    private static String earlierJoinStep() {
+        return "nodes=nextval-nodes.default.svc.cluster.local:7651;"
+                + " kubectl set env statefulset/nextval NEXTVAL_PEERS-"
+                + " NEXTVAL_JOIN=nextval-0.$nodes,nextval-1.$nodes,nextval-2.$nodes";
+    }
+
+    private ClientProcess application() throws IOException {
+        ClientProcess application =
+                new ClientProcess(
+                        List.of(pods.names(), "-Dsun.net.inetaddr.ttl=-1"),
+                        CountingApplication.class.getName(),
+                        List.of(url(), PASSWORD),
+                        line -> roundMillis.add(Long.parseLong(line)));
+        awaitNumbers(application);
+        return application;
+    }
+
+    private Manifest object(String name) throws Exception {
+        return new Manifest(new Yaml().load(runWithoutPods("kubectl get -o json " + name)));
+    }
+
+    private Manifest nodeTemplate() throws Exception {
+        return object("statefulset/nextval").at("spec.template");
+    }
+
+    private void assertEachPodServesPostgres() throws IOException {
+        for (String address : pods.readyAddresses()) {
+            assertThat(
+                            run(
+                                    "openssl s_client -starttls postgres -CAfile ca.pem -verify_hostname nextval -connect %s:%d </dev/null"
+                                            .formatted(address, Pod.port(5432))))
+                    .contains("Verification: OK");
+        }
+    }
+
+    private void runTheBackupJob() throws Exception {
+        Manifest job = object("cronjob/nextval-backup").at("spec.jobTemplate.spec.template");
+        assertThat(job.named("spec.volumes", "secret").list("secret.items"))
+                .map(item -> item.text("key"))
+                .containsExactly("ca.crt");
+        Process backup = pods.startJob(job);
+        tendUntil("the backup", () -> !backup.isAlive());
+        assertThat(backup.exitValue()).as(run("cat job.log")).isZero();
+        assertThat(run("cat */nextval-*.sql")).contains("CREATE SEQUENCE", "s11");
+        assertThat(
+                        refused(
+                                "nextval sql -U backup --password-file backup.password -c 'DROP SEQUENCE s0'"))
+                .contains("42501");
+    }
+
+    /** Stands in for the definition that the Prometheus Operator installs; it checks no field. */
+    private void createPodMonitorKind() throws Exception {
+        runWithoutPods(
+                """
+                kubectl create -f - <<'END'
+                apiVersion: apiextensions.k8s.io/v1
+                kind: CustomResourceDefinition
+                metadata: {name: podmonitors.monitoring.coreos.com}
+                spec:
+                  group: monitoring.coreos.com
+                  scope: Namespaced
+                  names: {kind: PodMonitor, plural: podmonitors}
+                  versions:
+                    - {name: v1, served: true, storage: true, schema: {openAPIV3Schema:
+                        {type: object, x-kubernetes-preserve-unknown-fields: true}}}
+                END
+                until kubectl get podmonitors; do sleep 1; done
+                """);
+    }
+
+    /** Requests the metrics as the PodMonitor tells Prometheus to. */
+    private void scrapeEachPod() throws Exception {
+        createPodMonitorKind();
+        run(page.block("metrics"));
+        Manifest endpoint = object("podmonitor/nextval").at("spec.podMetricsEndpoints.0");
+        String port =
+                nodeTemplate()
+                        .at(Manifest.CONTAINER)
+                        .named("ports", endpoint.text("port"))
+                        .text("containerPort");
+        String host =
+                endpoint.text("tlsConfig.serverName") + ":" + Pod.port(Integer.parseInt(port));
+        Files.writeString(
+                directory.resolve("scrape.pem"), secret(endpoint.at("tlsConfig.ca.secret")));
+        String target = endpoint.text("scheme") + "://" + host + endpoint.text("path");
+        String login =
+                secret(endpoint.at("basicAuth.username"))
+                        + ":"
+                        + secret(endpoint.at("basicAuth.password"));
+        for (String address : pods.readyAddresses()) {
+            String scrape =
+                    "curl -fsS --noproxy '*' --cacert scrape.pem -u '%s' --resolve %s:%s -H 'Host: %s' %s"
+                            .formatted(login, host, address, address, target);
+            assertThat(run(scrape)).contains("nextval_");
+        }
+    }
+
+    private String secret(Manifest reference) throws Exception {
+        Map<?, ?> data =
+                (Map<?, ?>) api.get("/secrets/" + reference.text("name")).at("data").content();
+        return new String(
+                Base64.getDecoder().decode(String.valueOf(data.get(reference.text("key")))),
+                StandardCharsets.UTF_8);
+    }
+
+    private void renewTheCertificate() throws Exception {
+        int made = pods.made();
+        run(
+                "openssl x509 -req -in node.csr -CA ca.pem -CAkey ca.key -days 900 -copy_extensions copy -out node.pem");
+        run(page.block("renew"));
+        pods.refreshSecrets();
+        String renewed = Files.readString(directory.resolve("node.pem"));
+        for (String address : pods.readyAddresses()) {
+            String connect =
+                    "openssl s_client -connect "
+                            + address
+                            + ":"
+                            + Pod.port(7652)
+                            + " </dev/null || true";
+            tendUntil("the new certificate", () -> run(connect).contains(renewed));
+        }
+        assertThat(pods.made()).isEqualTo(made);
+    }
+
+    /**
+     * Neither the first revision, nor its values, nor a repeated script creates a second cluster.
+     */
+    private void loseAllVolumes() throws Exception {
+        run("helm rollback nextval 1; " + HELM_UPGRADE);
+        run("kubectl delete --wait=false pvc/data-nextval-0 pvc/data-nextval-1 pvc/data-nextval-2");
+        run("kubectl delete pods --all; for log in nextval-?.log; do : >$log; done");
+        run(
+                "for i in 0 1 2; do until grep 'still waiting to join' nextval-$i.log; do sleep 1; done; done");
+        assertThat(refused("docker/create-cluster")).contains("already created");
+        assertThat(pods.ready()).isZero();
+
+        run(page.block("recreate"));
+        assertThat(run("nextval sql --format=csv -c 'SELECT count(*) AS n FROM nextval.sequences'"))
+                .endsWith("n\n0\n");
     }
 
     /** Kubernetes' own rolling update would begin with the last pod, and so lose the quorum. */
@@ -122,7 +370,7 @@ final class KubernetesFaultIT {
         tendUntil("a pod is down", () -> pods.ready() == 2);
         run("kubectl wait pdb/nextval --for=jsonpath={.status.currentHealthy}=2");
 
-        Process upgrade = start(page.block("upgrade"));
+        Process upgrade = start(page.block("upgrade").replace("IMAGE", "nextval:next"));
         try {
             tendUntil("the update has begun", () -> pods.made() > made - 3);
             await("the two healthy pods stay")
@@ -204,6 +452,19 @@ final class KubernetesFaultIT {
         }
         String output = Files.readString(directory.resolve("output"));
         assertThat(shell.exitValue()).as("%s\n%s", commands, output).isZero();
+        return output;
+    }
+
+    /** Returns what a command prints, and fails unless it does. */
+    private String refused(String command) throws IOException {
+        return run("! " + command);
+    }
+
+    /** As {@link #run}, but no pod starts meanwhile. */
+    private String runWithoutPods(String commands) throws IOException, InterruptedException {
+        int code = start(commands).waitFor();
+        String output = Files.readString(directory.resolve("output"));
+        assertThat(code).as("%s\n%s", commands, output).isZero();
         return output;
     }
 

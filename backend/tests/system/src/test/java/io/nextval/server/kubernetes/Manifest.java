@@ -1,9 +1,12 @@
 package io.nextval.server.kubernetes;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import static java.util.Objects.requireNonNull;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,12 +53,34 @@ record Manifest(Object content) {
         return list(path).stream().filter(e -> e.text("name").equals(name)).findAny().orElseThrow();
     }
 
-    /** The pod's environment variables, with references expanded as Kubernetes does. */
+    /** The pod's environment variables while there is no ConfigMap. */
     Map<String, String> variables(String podName) {
+        return variables(podName, List.of());
+    }
+
+    /** The pod's environment variables, with references expanded as Kubernetes does. */
+    Map<String, String> variables(String podName, List<Manifest> configMaps) {
         Map<String, String> fields =
-                Map.of("metadata.name", podName, "metadata.namespace", "default");
+                new HashMap<>(Map.of("metadata.name", podName, "metadata.namespace", "default"));
+        ((Map<?, ?>) at("metadata.labels").content)
+                .forEach(
+                        (key, value) ->
+                                fields.put("metadata.labels['" + key + "']", value.toString()));
         Map<String, String> variables = new LinkedHashMap<>();
         for (Manifest variable : at(CONTAINER).list("env")) {
+            String name = variable.text("name");
+            if (variable.has("valueFrom.configMapKeyRef")) {
+                Manifest reference = variable.at("valueFrom.configMapKeyRef");
+                assertThat(reference.text("optional")).isEqualTo("true");
+                String key = "data." + reference.text("key");
+                configMaps.stream()
+                        .filter(
+                                map ->
+                                        map.text("metadata.name").equals(reference.text("name"))
+                                                && map.has(key))
+                        .forEach(map -> variables.put(name, map.text(key)));
+                continue;
+            }
             String text =
                     variable.has("value")
                             ? variable.text("value")
@@ -64,8 +89,17 @@ record Manifest(Object content) {
             for (Map.Entry<String, String> earlier : variables.entrySet()) {
                 text = text.replace("$(" + earlier.getKey() + ")", earlier.getValue());
             }
-            variables.put(variable.text("name"), text);
+            variables.put(name, text);
         }
         return variables;
+    }
+
+    /** The container's command; that of the image if it has none. */
+    List<String> command() {
+        return at(CONTAINER).has("command")
+                ? at(CONTAINER).list("command").stream()
+                        .map(word -> word.content.toString())
+                        .toList()
+                : List.of("/opt/nextval/bin/nextval", "server");
     }
 }

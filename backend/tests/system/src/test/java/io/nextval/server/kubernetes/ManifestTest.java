@@ -8,6 +8,8 @@ import io.nextval.server.config.NodeConfig;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.yaml.snakeyaml.Yaml;
 
 import java.io.IOException;
@@ -16,7 +18,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** The settings in backend/distribution/docker/kubernetes.yaml are valid for a node. */
+/**
+ * The settings in backend/distribution/docker's manifests and Compose files are valid for a node.
+ */
 @Timeout(30)
 final class ManifestTest {
     private static final String DOMAIN = ".nextval-nodes.default.svc.cluster.local";
@@ -42,7 +46,7 @@ final class ManifestTest {
     }
 
     @Test
-    void eachPodIsANodeOfOneCluster() throws IOException {
+    void eachPodJoinsTheOthersAndCreatesNoCluster() throws IOException {
         Manifest set = spec("StatefulSet", "nextval");
         int replicas = Integer.parseInt(set.text("replicas"));
         for (int i = 0; i < replicas; i++) {
@@ -51,9 +55,71 @@ final class ManifestTest {
             assertThat(config.id()).isEqualTo(pod);
             assertThat(config.raft()).isEqualTo(new HostPort(pod + DOMAIN, 7651));
             assertThat(config.advertised()).hasToString(pod + DOMAIN);
-            assertThat(config.peers())
-                    .hasSize(replicas)
-                    .isEqualTo(config(set, "nextval-0").peers());
+            assertThat(config.peers()).isEmpty();
+            assertThat(config.join()).hasSize(replicas).contains(config.raft());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', /join", "1, /join", "soon, /join", "99999999999, peers/"})
+    void onlyAnUnexpiredPermissionReplacesJoinWithPeers(String until, String expected)
+            throws Exception {
+        List<String> command =
+                spec("StatefulSet", "nextval").at("template").command().stream()
+                        .map(
+                                word ->
+                                        word.replace(
+                                                "/opt/nextval/bin/nextval server",
+                                                "echo $NEXTVAL_PEERS/$NEXTVAL_JOIN"))
+                        .toList();
+        ProcessBuilder container = new ProcessBuilder(command);
+        container
+                .environment()
+                .putAll(
+                        Map.of(
+                                "CREATE_UNTIL",
+                                until,
+                                "CREATE_PEERS",
+                                "peers",
+                                "NEXTVAL_JOIN",
+                                "join"));
+        assertThat(container.start().getInputStream()).hasContent(expected);
+    }
+
+    @Test
+    void theServiceOffersJdbcPostgresAndHttp() throws IOException {
+        Manifest set = spec("StatefulSet", "nextval");
+        NodeConfig config = config(set, "nextval-0");
+        Manifest service = spec("Service", "nextval");
+        String postgres = service.named("ports", "postgres").text("targetPort");
+
+        assertThat(config.listen())
+                .hasToString("0.0.0.0:" + service.named("ports", "clients").text("port"));
+        assertThat(config.http())
+                .hasToString("0.0.0.0:" + service.named("ports", "http").text("port"));
+        assertThat(config.postgres())
+                .hasToString(
+                        "0.0.0.0:"
+                                + set.at("template")
+                                        .at(Manifest.CONTAINER)
+                                        .named("ports", postgres)
+                                        .text("containerPort"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"compose.yaml, docker, n1 n2 n3", "compose-laptop.yaml, nextval-laptop, node"})
+    void composeOffersTheSamePortsAndKeepsTheNamesOfItsVolumes(
+            String file, String project, String nodes) throws IOException {
+        Manifest compose =
+                new Manifest(new Yaml().load(Files.readString(Pod.DOCKER.resolve(file))));
+        assertThat(compose.text("name")).isEqualTo(project);
+        for (String name : nodes.split(" ", -1)) {
+            Manifest node = compose.at("services." + name);
+            assertThat(node.text("volumes.0")).startsWith(name + ":");
+            assertThat(node.text("environment.NEXTVAL_POSTGRES")).isEqualTo("0.0.0.0:5432");
+            assertThat(node.list("ports"))
+                    .map(port -> port.content().toString().replaceFirst("\\$\\{.*}:", ""))
+                    .containsExactly("127.0.0.1:7650", "127.0.0.1:7652", "127.0.0.1:5432");
         }
     }
 

@@ -13,68 +13,82 @@ import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The process of a pod, with the settings of the image and the variables of its manifest. */
 final class Pod {
     static final Path DOCKER = SourceTree.DOCKER;
-    static final int CLIENT_PORT = FreePorts.next();
 
-    private static final Map<String, String> PORTS =
-            Map.of(
-                    ":7650",
-                    ":" + CLIENT_PORT,
-                    ":7651",
-                    ":" + FreePorts.next(),
-                    ":7652",
-                    ":" + FreePorts.next());
+    private static final Map<Integer, Integer> PORTS =
+            Stream.of(7650, 7651, 7652, 5432)
+                    .collect(Collectors.toMap(port -> port, port -> FreePorts.next()));
     private static final long RESTART_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final Manifest manifest;
+    private final String name;
     private final String address;
-    private final Map<String, String> translation = new HashMap<>(PORTS);
-    private final ProcessBuilder builder;
+    private final Map<String, String> translation = new TreeMap<>(Comparator.reverseOrder());
+    private final Map<String, String> environment;
+    private final Path log;
     private @Nullable Process process;
     private long startNotBefore = System.nanoTime();
     private boolean toldToStop;
 
     /**
-     * @param mounts the directory that stands for each path in the container
+     * @param places what stands on this machine for each path or service in the container
      * @param environment what every program in the cluster has
      */
     Pod(
             Manifest manifest,
+            String name,
             String address,
-            Map<String, Path> mounts,
+            Map<String, ?> places,
             Map<String, String> environment,
             Path directory)
             throws IOException {
         this.manifest = manifest;
+        this.name = name;
         this.address = address;
+        this.environment = new HashMap<>(environment);
+        this.log = directory.resolve(name + ".log");
+        PORTS.forEach((port, here) -> translation.put(":" + port, ":" + here));
         translation.put("0.0.0.0", address);
-        mounts.forEach((path, here) -> translation.put(path, here.toString()));
-        String name = manifest.text("metadata.name");
+        translation.put(
+                "/opt/nextval", distribution(manifest.at(Manifest.CONTAINER).text("image")));
+        places.forEach((path, here) -> translation.put(path, here.toString()));
         Path settings = directory.resolve(address + ".properties");
         Files.writeString(
                 settings, translate(Files.readString(DOCKER.resolve("container.properties"))));
-        builder =
-                new ProcessBuilder(Distribution.find().directory() + "/bin/nextval", "server")
-                        .redirectErrorStream(true)
-                        .redirectOutput(
-                                ProcessBuilder.Redirect.appendTo(
-                                        directory.resolve(name + ".log").toFile()));
-        builder.environment().putAll(environment);
-        builder.environment().put("NEXTVAL_CONFIG", settings.toString());
-        manifest.variables(name)
-                .forEach((key, value) -> builder.environment().put(key, translate(value)));
+        this.environment.put("NEXTVAL_CONFIG", settings.toString());
     }
 
-    /** The text with the ports, address and directories that the pod has on this machine. */
+    /** The release in the image's tag if {@code nextval.released} has it, otherwise this build. */
+    private static String distribution(String image) {
+        String release = "nextval-" + image.substring(image.lastIndexOf(':') + 1);
+        return Stream.of(System.getProperty("nextval.released", "").split(",", -1))
+                .filter(directory -> Path.of(directory).endsWith(release))
+                .findAny()
+                .orElseGet(() -> Distribution.find().directory().toString());
+    }
+
+    /** The port on this machine that stands for a container's port. */
+    static int port(int inContainer) {
+        return Objects.requireNonNull(PORTS.get(inContainer));
+    }
+
+    /**
+     * The text with the ports, address and directories that the pod has on this machine. Of two
+     * paths with a common prefix, the longer one applies.
+     */
     private String translate(String text) {
         String any =
                 translation.keySet().stream().map(Pattern::quote).collect(Collectors.joining("|"));
@@ -95,12 +109,25 @@ final class Pod {
     }
 
     /** Starts the process, and restarts it whenever it exits. */
-    void keepRunning() throws IOException {
+    void keepRunning(ControlPlane api) throws IOException, InterruptedException {
         if ((process == null || !process.isAlive()) && System.nanoTime() - startNotBefore >= 0) {
             startNotBefore = System.nanoTime() + RESTART_NANOS;
-            process = builder.start();
-            Leftovers.watch(process);
+            process = start(api);
         }
+    }
+
+    /** Starts the container. As in Kubernetes, each start reads the ConfigMaps again. */
+    Process start(ControlPlane api) throws IOException, InterruptedException {
+        ProcessBuilder builder =
+                new ProcessBuilder(manifest.command().stream().map(this::translate).toList())
+                        .redirectErrorStream(true)
+                        .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
+        builder.environment().putAll(environment);
+        manifest.variables(name, api.get("/configmaps").list("items"))
+                .forEach((key, value) -> builder.environment().put(key, translate(value)));
+        Process started = builder.start();
+        Leftovers.watch(started);
+        return started;
     }
 
     /** The result of the manifest's readiness probe. */

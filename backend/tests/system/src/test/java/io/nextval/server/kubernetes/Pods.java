@@ -2,6 +2,8 @@ package io.nextval.server.kubernetes;
 
 import io.nextval.testkit.PortForwarder;
 
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -13,6 +15,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -28,6 +31,7 @@ final class Pods implements AutoCloseable {
     private final ControlPlane api;
     private final Path directory;
     private final Map<String, Pod> byUid = new HashMap<>();
+    private final Map<Path, Manifest> secrets = new HashMap<>();
     private final Set<String> readyAddresses = new ConcurrentSkipListSet<>();
     private final Set<String> broken = new HashSet<>();
     private final AtomicInteger turn = new AtomicInteger();
@@ -64,6 +68,10 @@ final class Pods implements AutoCloseable {
         return made;
     }
 
+    List<String> readyAddresses() {
+        return List.copyOf(readyAddresses);
+    }
+
     int ready() {
         return readyAddresses.size();
     }
@@ -82,7 +90,7 @@ final class Pods implements AutoCloseable {
         if (ready.isEmpty()) {
             throw new IOException("no pod is ready");
         }
-        return new Socket(ready.get(turn.getAndIncrement() % ready.size()), Pod.CLIENT_PORT);
+        return new Socket(ready.get(turn.getAndIncrement() % ready.size()), Pod.port(7650));
     }
 
     /** Moves each pod one step towards its desired state, and reports its status. */
@@ -97,7 +105,7 @@ final class Pods implements AutoCloseable {
                 if (broken.contains(wanted.text("metadata.name"))) {
                     pod.kill();
                 } else {
-                    pod.keepRunning();
+                    pod.keepRunning(api);
                 }
                 probe(wanted, pod);
             }
@@ -110,46 +118,82 @@ final class Pods implements AutoCloseable {
 
     /** A pod whose claim is missing or being deleted has to wait. */
     private void make(Manifest wanted) throws IOException, InterruptedException {
-        Map<String, Path> mounts = new HashMap<>();
-        for (Manifest mount : wanted.at(Manifest.CONTAINER).list("volumeMounts")) {
-            Manifest volume = wanted.named("spec.volumes", mount.text("name"));
+        Map<String, Object> mounts = mounts(wanted);
+        if (mounts == null) {
+            return;
+        }
+        String name = wanted.text("metadata.name");
+        api.call(
+                "POST",
+                path(wanted) + "/binding",
+                "{'metadata': {'name': '%s'}, 'target': {'kind': 'Node', 'name': 'here'}}"
+                        .formatted(name));
+        made++;
+        // Binding adds the labels of the machine's topology.
+        Manifest bound = api.get(path(wanted));
+        byUid.put(
+                wanted.text("metadata.uid"),
+                new Pod(bound, name, "127.0.2." + made, mounts, environment(), directory));
+        publishNames();
+    }
+
+    /** Starts the pod of a job, which writes to {@code job.log}. */
+    Process startJob(Manifest template) throws IOException, InterruptedException {
+        Map<String, Object> places = Objects.requireNonNull(mounts(template));
+        places.put("//nextval/", "//" + service() + "/");
+        return new Pod(template, "job", "127.0.3.1", places, environment(), directory).start(api);
+    }
+
+    /** The directory for each mount path; null while a claim is not available. */
+    private @Nullable Map<String, Object> mounts(Manifest pod)
+            throws IOException, InterruptedException {
+        Map<String, Object> mounts = new HashMap<>();
+        for (Manifest mount : pod.at(Manifest.CONTAINER).list("volumeMounts")) {
+            Manifest volume = pod.named("spec.volumes", mount.text("name"));
             if (volume.has("secret")) {
-                mounts.put(mount.text("mountPath"), secret(volume.text("secret.secretName")));
+                Path files = Files.createTempDirectory(directory, "secret");
+                secrets.put(files, volume.at("secret"));
+                project(volume.at("secret"), files);
+                mounts.put(mount.text("mountPath"), files);
             } else if (volume.has("persistentVolumeClaim")) {
                 String name = volume.text("persistentVolumeClaim.claimName");
                 List<Manifest> claims =
                         api.get("/persistentvolumeclaims?fieldSelector=metadata.name=" + name)
                                 .list("items");
                 if (claims.isEmpty() || claims.get(0).has(DELETED)) {
-                    return;
+                    return null;
                 }
                 Path disk = directory.resolve(claims.get(0).text("metadata.uid"));
                 mounts.put(mount.text("mountPath"), Files.createDirectories(disk));
             }
         }
-        api.call(
-                "POST",
-                path(wanted) + "/binding",
-                "{'metadata': {'name': '%s'}, 'target': {'name': 'here'}}"
-                        .formatted(wanted.text("metadata.name")));
-        made++;
-        byUid.put(
-                wanted.text("metadata.uid"),
-                new Pod(wanted, "127.0.2." + made, mounts, environment(), directory));
-        publishNames();
+        return mounts;
     }
 
-    private Path secret(String name) throws IOException, InterruptedException {
-        Path files = Files.createTempDirectory(directory, "secret");
-        Map<?, ?> data = (Map<?, ?>) api.get("/secrets/" + name).at("data").content();
+    /** Brings the mounted secrets up to date, as a kubelet does from time to time. */
+    void refreshSecrets() throws IOException, InterruptedException {
+        for (Map.Entry<Path, Manifest> mounted : secrets.entrySet()) {
+            project(mounted.getValue(), mounted.getKey());
+        }
+    }
+
+    private void project(Manifest volume, Path files) throws IOException, InterruptedException {
+        Map<?, ?> data =
+                (Map<?, ?>) api.get("/secrets/" + volume.text("secretName")).at("data").content();
         for (Map.Entry<?, ?> file : data.entrySet()) {
+            String key = file.getKey().toString();
+            if (volume.has("items")
+                    && volume.list("items").stream()
+                            .noneMatch(item -> item.text("key").equals(key))) {
+                continue;
+            }
             Path written =
                     Files.write(
-                            files.resolve(file.getKey().toString()),
+                            files.resolve("new"),
                             Base64.getDecoder().decode(file.getValue().toString()));
             Files.setPosixFilePermissions(written, PosixFilePermissions.fromString("r--r-----"));
+            Files.move(written, files.resolve(key), StandardCopyOption.ATOMIC_MOVE);
         }
-        return files;
     }
 
     private void probe(Manifest wanted, Pod pod) throws IOException, InterruptedException {

@@ -166,10 +166,7 @@ final class ScheduledBackupIT {
             ofJob.putAll(Map.of("NEXTVAL_URL", url, "NEXTVAL_BACKUP_KEEP", "1"));
             ofJob.putAll(
                     Map.of("NEXTVAL_BACKUP_KEEP_DAILY", "1", "NEXTVAL_BACKUP_KEEP_MONTHLY", "1"));
-            List<String> command =
-                    job.at(Manifest.CONTAINER).list("command").stream()
-                            .map(word -> word.content().toString())
-                            .toList();
+            List<String> command = job.command();
             assertThat(run(command, ofJob)).startsWith("0 ").contains("dated in the future");
             assertThat(names(volume)).hasSize(3).endsWith(LATER);
             assertThat(text(volume.resolve(names(volume).get(1))))

@@ -1,7 +1,7 @@
 /**
- * Tests of the Kubernetes runbook. The API server, the controllers and kubectl are real ({@code
- * ControlPlane}). {@code Pods} simulates containers and their network: each pod is a real node
- * process at a new loopback address.
+ * Tests of the Kubernetes runbook. The API server, the controllers, kubectl and Helm are real
+ * ({@code ControlPlane}). {@code Pods} simulates containers and their network: each pod is a real
+ * node process at a new loopback address.
  */
 @NullMarked
 package io.nextval.server.kubernetes;

@@ -60,7 +60,7 @@ final class OperatingPageTest {
     @Test
     void bothPlatformsHaveAnUpgradeBlock() throws IOException {
         assertThat(OperatingPage.read("run").block("upgrade")).contains("systemctl restart");
-        assertThat(OperatingPage.read("kubernetes").block("upgrade")).contains("kubectl set image");
+        assertThat(OperatingPage.read("kubernetes").block("upgrade")).contains("helm upgrade");
     }
 
     @Test

@@ -1,0 +1,231 @@
+{{- include "nextval.refuseToDropNodes" . -}}
+apiVersion: v1
+kind: Service
+metadata:
+  name: nextval
+  {{- include "nextval.namespace" . }}
+  labels:
+    app: nextval
+spec:
+  selector:
+    app: nextval
+  ports:
+    - name: clients
+      port: 7650
+    - name: postgres
+      port: 5432
+      # By name, so that a pod of an older template, which lacks the port, gets no connections.
+      targetPort: postgres
+    - name: http
+      port: 7652
+---
+# Headless service for the pods' DNS names. Nodes must resolve each other before they are ready.
+apiVersion: v1
+kind: Service
+metadata:
+  name: nextval-nodes
+  {{- include "nextval.namespace" . }}
+  labels:
+    app: nextval
+spec:
+  clusterIP: None
+  publishNotReadyAddresses: true
+  selector:
+    app: nextval
+  ports:
+    - name: clients
+      port: 7650
+    - name: nodes
+      port: 7651
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: nextval
+  {{- include "nextval.namespace" . }}
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app: nextval
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: nextval
+  {{- include "nextval.namespace" . }}
+  labels:
+    app: nextval
+spec:
+  serviceName: nextval-nodes
+  replicas: {{ .Values.nodes }}
+  # No node is ready without a quorum, so the first start, and a start after all pods were down,
+  # need all pods at once.
+  podManagementPolicy: Parallel
+  # With Parallel, a RollingUpdate deletes a pod even while another is down, and ignores the
+  # PodDisruptionBudget. The script docker/rollout evicts the pods instead.
+  updateStrategy:
+    type: OnDelete
+  selector:
+    matchLabels:
+      app: nextval
+  template:
+    metadata:
+      labels:
+        app: nextval
+    spec:
+      # A node transfers its leaderships and exits within 8 seconds of SIGTERM.
+      terminationGracePeriodSeconds: 20
+      enableServiceLinks: false
+      automountServiceAccountToken: false
+      {{- with .Values.imagePullSecrets }}
+      imagePullSecrets:
+        {{- range . }}
+        - name: {{ quote . }}
+        {{- end }}
+      {{- end }}
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 10001
+        runAsGroup: 10001
+        fsGroup: 10001
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile:
+          type: RuntimeDefault
+      # One node per machine: a machine that fails must take only one voter with it.
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - topologyKey: kubernetes.io/hostname
+              labelSelector:
+                matchLabels:
+                  app: nextval
+      topologySpreadConstraints:
+        - topologyKey: topology.kubernetes.io/zone
+          maxSkew: 1
+          whenUnsatisfiable: {{ .Values.zones.whenUnsatisfiable }}
+          labelSelector:
+            matchLabels:
+              app: nextval
+      containers:
+        - name: nextval
+          image: {{ .Values.image }}
+          # A node with an empty volume joins, except while docker/create-cluster allows a new
+          # cluster. The permission expires, in case that script is killed before it withdraws it.
+          command:
+            - /bin/sh
+            - -c
+            - |
+              if [ -n "${CREATE_UNTIL:-}" ] && [ "$(date +%s)" -lt "$CREATE_UNTIL" ]; then
+                export NEXTVAL_PEERS="$CREATE_PEERS" NEXTVAL_JOIN=
+              fi
+              exec /opt/nextval/bin/nextval server
+          env:
+            - name: CREATE_UNTIL
+              valueFrom:
+                configMapKeyRef: {name: nextval-creation, key: until, optional: true}
+            - name: CREATE_PEERS
+              valueFrom:
+                configMapKeyRef: {name: nextval-creation, key: peers, optional: true}
+            - name: NAMESPACE
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.namespace
+            - name: NEXTVAL_ID
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.name
+            - name: NODES
+              value: nextval-nodes.$(NAMESPACE).svc.cluster.local
+            - name: NEXTVAL_ADVERTISE
+              value: $(NEXTVAL_ID).$(NODES)
+            - name: NEXTVAL_RAFT
+              value: $(NEXTVAL_ID).$(NODES):7651
+            # The same for any number of nodes, so that adding a node restarts no other.
+            - name: NEXTVAL_JOIN
+              value: nextval-0.$(NODES):7651,nextval-1.$(NODES):7651,nextval-2.$(NODES):7651
+            - name: NEXTVAL_POSTGRES
+              value: 0.0.0.0:5432
+            # Use a subdirectory: the root of the volume is not owned by the node alone.
+            - name: NEXTVAL_DATA
+              value: /var/lib/nextval/data
+            - name: NEXTVAL_SUPERUSER_PASSWORD_FILE
+              value: /etc/nextval/password
+            - name: NEXTVAL_TLS_CERT
+              value: /etc/nextval/tls.crt
+            - name: NEXTVAL_TLS_KEY
+              value: /etc/nextval/tls.key
+            - name: NEXTVAL_TLS_CA
+              value: /etc/nextval/ca.crt
+            {{- if .Values.zones.fromPodLabel }}
+            - name: NEXTVAL_ZONE
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.labels['topology.kubernetes.io/zone']
+            {{- end }}
+            {{- if and .Values.backup.enabled (not .Values.backup.asSuperuser) }}
+            - name: NEXTVAL_DUMP_USER
+              value: backup
+            {{- end }}
+            {{- range $name, $value := .Values.env }}
+            - name: {{ $name }}
+              value: {{ kindIs "string" $value | ternary $value (toJson $value) | quote }}
+            {{- end }}
+          ports:
+            - name: clients
+              containerPort: 7650
+            - name: nodes
+              containerPort: 7651
+            - name: health
+              containerPort: 7652
+            - name: postgres
+              containerPort: 5432
+          readinessProbe:
+            httpGet:
+              path: /health/ready
+              port: health
+            periodSeconds: 5
+            timeoutSeconds: 3
+          livenessProbe:
+            httpGet:
+              path: /health/live
+              port: health
+            initialDelaySeconds: 30
+            periodSeconds: 10
+            timeoutSeconds: 5
+            failureThreshold: 6
+          resources:
+            {{- toYaml .Values.resources | nindent 12 }}
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
+          volumeMounts:
+            - name: data
+              mountPath: /var/lib/nextval
+            - name: secret
+              mountPath: /etc/nextval
+              readOnly: true
+            - name: tmp
+              mountPath: /tmp
+      volumes:
+        - name: secret
+          secret:
+            secretName: {{ quote .Values.existingSecret }}
+            defaultMode: 288 # 0440
+        - name: tmp
+          emptyDir: {}
+  volumeClaimTemplates:
+    - metadata:
+        name: data
+      spec:
+        accessModes:
+          - ReadWriteOnce
+        {{- with .Values.storage.className }}
+        storageClassName: {{ quote . }}
+        {{- end }}
+        resources:
+          requests:
+            storage: {{ .Values.storage.size }}
