@@ -14,6 +14,7 @@ import org.testcontainers.DockerClientFactory;
 import org.testcontainers.junit.jupiter.Testcontainers;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -75,7 +76,7 @@ class ComposeIT {
 
     /** The first bytes that a port sends in reply. */
     private static String answer(int port, byte[] request) throws IOException {
-        try (Socket socket = new Socket("127.0.0.1", port)) {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
             socket.getOutputStream().write(request);
             byte[] reply = new byte[64];
             return new String(reply, 0, Math.max(0, socket.getInputStream().read(reply)), US_ASCII);
