@@ -16,11 +16,9 @@
 # docs/operate/tls.md explains how to create certificates; mount them and set
 # NEXTVAL_TLS_CERT, NEXTVAL_TLS_KEY and NEXTVAL_TLS_CA instead of NEXTVAL_INSECURE.
 #
-# The project's name is part of the names of the volumes, so under another name the nodes create a
-# new, empty cluster. This is the name that Compose gave to installations of 0.7.0 and earlier. If
-# another project on this machine has it, pass `-p NAME` to every command.
-name: docker
-
+# Compose names the project and its volumes after this file's directory, which is `docker`. If another
+# project on this machine has that name, pass `-p NAME` to every command, from the first one on. This
+# file sets no name, because an existing installation would lose its volumes and start an empty cluster.
 x-node: &node
   image: nextval/nextval:0.8.0
   pull_policy: never

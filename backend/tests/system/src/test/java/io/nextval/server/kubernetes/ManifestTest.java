@@ -107,12 +107,12 @@ final class ManifestTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"compose.yaml, docker, n1 n2 n3", "compose-laptop.yaml, nextval-laptop, node"})
+    @CsvSource({"compose.yaml, , n1 n2 n3", "compose-laptop.yaml, nextval-laptop, node"})
     void composeOffersTheSamePortsAndKeepsTheNamesOfItsVolumes(
             String file, String project, String nodes) throws IOException {
         Manifest compose =
                 new Manifest(new Yaml().load(Files.readString(Pod.DOCKER.resolve(file))));
-        assertThat(compose.text("name")).isEqualTo(project);
+        assertThat(((Map<?, ?>) compose.content()).get("name")).isEqualTo(project);
         for (String name : nodes.split(" ", -1)) {
             Manifest node = compose.at("services." + name);
             assertThat(node.text("volumes.0")).startsWith(name + ":");
