@@ -73,7 +73,7 @@ public enum ServerLimits {
     SCRAM_ITERATIONS_MAX(
             600_000, "iterations of a SCRAM verifier", SqlState.INVALID_PARAMETER_VALUE),
 
-    PASSWORD_CHARS(1_000, "characters of a password", SqlState.INVALID_PARAMETER_VALUE),
+    PASSWORD_CHARS(1_000, "characters of a password", SqlState.PROGRAM_LIMIT),
 
     /** 10,000 threads that share a connection send one each. */
     REQUESTS_PER_CONNECTION(
