@@ -193,7 +193,7 @@ public final class ListCheck {
         report(
                 "DUPLICATE NUMBERS ARE POSSIBLE: the database fills these columns from its own sequences, although nextval.sequences lists them: ",
                 columns.stream().map(Column::toString).toList(),
-                ". Make every INSERT set the column from the global sequence (in Hibernate, use @NextvalSequence instead of IDENTITY), and only then remove the default or identity. If the numbers need not be global, take the sequence out of nextval.sequences; if that is *, drop the sequence on the cluster, and remove its cap in each database");
+                ". Make every INSERT set the column from the global sequence (in Hibernate, use @NextvalSequence instead of IDENTITY), and only then disable the database's sequence; see docs/develop/wrapping-driver.md#a-sequence-that-the-database-still-has. If the numbers need not be global, take the sequence out of nextval.sequences; if that is *, drop the sequence on the cluster, and remove its cap in each database");
     }
 
     /** Notes a draw from a local sequence, which a misspelled entry may have been meant for. */

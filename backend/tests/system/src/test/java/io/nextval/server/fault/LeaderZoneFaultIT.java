@@ -16,12 +16,19 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Follows "The leader zone" in {@code docs/operate/scaling.md}, with two near nodes. */
 @Timeout(240)
 @Tag("thorough")
 @Tag("nightly")
 class LeaderZoneFaultIT {
+    private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final int GROUPS = 3;
+
     @RegisterExtension final Clusters clusters = new Clusters();
 
     @Test
@@ -31,12 +38,15 @@ class LeaderZoneFaultIT {
         for (NodeProcess node : cluster.nodes()) {
             node.startBy(List.of("env", "NEXTVAL_ZONE=" + (node.equals(far) ? "west" : "east")));
         }
+        Set<NodeProcess> near = Set.of(cluster.nodes().get(0), cluster.nodes().get(2));
         cluster.restartAll();
         Sql.execute(cluster.url(), "CREATE SEQUENCE orders");
         Sql.execute(cluster.url(), "ALTER CLUSTER SET LEADER ZONE 'east'");
         int group = cluster.groupOf("orders");
 
         for (int round = 1; round <= 4; round++) {
+            // A node that has just started takes no group. Once it leads one, it takes others too.
+            await().atMost(LIMIT).until(() -> leaders(cluster).equals(near));
             NodeProcess leader = awaitLeader(cluster, group, List.of(far));
             boolean isOrderly = round % 2 == 1;
             int logged = far.log().length();
@@ -53,8 +63,15 @@ class LeaderZoneFaultIT {
         }
     }
 
+    private static Set<NodeProcess> leaders(TestCluster cluster) {
+        return IntStream.rangeClosed(0, GROUPS)
+                .mapToObj(cluster::findLeader)
+                .flatMap(Optional::stream)
+                .collect(Collectors.toSet());
+    }
+
     private static NodeProcess awaitLeader(TestCluster cluster, int group, List<NodeProcess> not) {
-        return await().atMost(Duration.ofSeconds(30))
+        return await().atMost(LIMIT)
                 .until(
                         () -> cluster.findLeader(group).filter(node -> !not.contains(node)),
                         leader -> leader.isPresent())

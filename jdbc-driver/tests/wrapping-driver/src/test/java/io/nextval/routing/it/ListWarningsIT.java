@@ -190,19 +190,20 @@ final class ListWarningsIT {
                         .results()
                         .map(block -> block.group(1))
                         .toList();
-        assertThat(blocks).hasSize(4);
-        boolean identity = type.contains("IDENTITY");
+        assertThat(blocks).hasSize(2);
         String insert = blocks.get(1);
         Numbers.run(database, "CREATE TABLE invoices (id " + type + " PRIMARY KEY, total int)");
+        Numbers.run(database, "ALTER SEQUENCE invoices_id_seq MAXVALUE 100");
+        Numbers.run(node, "SELECT advance('invoices_id_seq', 101)");
         if (type.contains("ALWAYS")) {
             Numbers.run(database, blocks.get(0));
         }
         try (Connection connection = open("invoices_id_seq")) {
             Numbers.run(connection, insert);
-            Numbers.run(database, blocks.get(identity ? 3 : 2));
+            Numbers.run(database, "SELECT setval('invoices_id_seq', 100)");
             Numbers.run(connection, insert);
             assertThatThrownBy(() -> Numbers.run(connection, "INSERT INTO invoices DEFAULT VALUES"))
-                    .hasFieldOrPropertyWithValue("SQLState", "23502");
+                    .hasFieldOrPropertyWithValue("SQLState", "2200H");
         }
         assertThat(Numbers.of(database, "SELECT max(id) FROM invoices"))
                 .isEqualTo(Numbers.of(node, "SELECT last_value FROM invoices_id_seq"));
