@@ -128,18 +128,26 @@ final class KubernetesFaultIT {
     @Test
     void helmAdoptsAnInstallationOfAnEarlierRelease() throws Exception {
         run(page.block("start").substring(0, page.block("start").indexOf("helm")));
-        run("kubectl apply -f " + earlier("kubernetes.yaml") + "; " + ROLLED_OUT);
+        run("kubectl apply -f " + earlier("kubernetes.yaml"));
+        tendUntil("the earlier release", () -> pods.ready() == 3);
+        String peers = nodeTemplate().variables("nextval-0").get("NEXTVAL_PEERS");
         try (ClientProcess application = application()) {
             run(earlierJoinStep() + "; kubectl apply -f " + earlier("kubernetes.yaml"));
             run(ROLLING_UPDATE);
+            String withWrongValue = page.block("adopt").replace("nodes=3", "storage.className=a");
+            assertThat(run("! sh -e <<'END'\n" + withWrongValue + "\nEND")).contains("Forbidden");
             follow("adopt", 3, 3, application);
-            assertThat(nodeTemplate().variables("nextval-0"))
-                    .containsKeys("NEXTVAL_PEERS", "NEXTVAL_JOIN");
+            assertThat(nodeTemplate().variables("nextval-0")).doesNotContainKey("NEXTVAL_PEERS");
             assertThat(object("statefulset/nextval").text("spec.updateStrategy.type"))
                     .isEqualTo("OnDelete");
             assertEachPodServesPostgres();
-            assertThat(run("docker/create-cluster")).contains("already running");
+            assertThat(refused("docker/create-cluster")).contains("already created");
+
+            // With both settings, three nodes start from their data, and the fourth joins.
+            run("kubectl set env statefulset/nextval NEXTVAL_PEERS=" + peers + "; " + ROLLED_OUT);
             follow("grow", 1, 4, application);
+            assertThat(nodeTemplate().variables("nextval-3"))
+                    .containsKeys("NEXTVAL_PEERS", "NEXTVAL_JOIN");
         }
     }
 
@@ -154,7 +162,8 @@ final class KubernetesFaultIT {
         }
         runWithoutPods(earlierJoinStep());
         String apply = "kubectl apply -f docker/kubernetes.yaml -f docker/kubernetes-backup.yaml";
-        String specs = "kubectl get statefulset,cronjob,service,pdb -o 'jsonpath={.items[*].spec}'";
+        String specs =
+                "kubectl get statefulset,cronjob,service,pdb --field-selector=metadata.name!=kubernetes -o 'jsonpath={.items[*].spec}'";
 
         runWithoutPods(apply);
         String first = runWithoutPods(specs);
@@ -164,6 +173,16 @@ final class KubernetesFaultIT {
         assertThat(nodeTemplate().variables("nextval-0"))
                 .doesNotContainKey("NEXTVAL_PEERS")
                 .hasEntrySatisfying("NEXTVAL_JOIN", join -> assertThat(join).doesNotContain("$"));
+    }
+
+    @Test
+    void aCreationThatTimesOutWithdrawsItsPermissionAndIsNotRepeated() throws Exception {
+        runWithoutPods("helm install nextval docker/chart");
+
+        assertThat(runWithoutPods("! docker/create-cluster 1")).contains("timed out");
+
+        assertThat(object("configmap/nextval-creation").text("data")).doesNotContain("until");
+        assertThat(runWithoutPods("! docker/create-cluster 1")).contains("already created");
     }
 
     @Test
