@@ -116,10 +116,7 @@ final class HealthChecks {
             add(
                     Kind.CERTIFICATE_REFUSED,
                     name,
-                    "the other nodes would refuse the TLS files of "
-                            + name
-                            + ": "
-                            + certificate.refusal(),
+                    "the TLS files of " + name + " are faulty: " + certificate.refusal(),
                     "correct the files before any node restarts; see docs/operate/tls.md#renewing");
         }
     }

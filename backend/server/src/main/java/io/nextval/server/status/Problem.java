@@ -124,7 +124,7 @@ public record Problem(
         DISK_OVERDUE,
         /** A certificate in a node's chain expires soon, or has expired. */
         CERTIFICATE_ENDS,
-        /** The other nodes would refuse the certificate in a node's TLS files. */
+        /** A node cannot load its TLS files, or the other nodes would refuse them. */
         CERTIFICATE_REFUSED,
         /** A node's clock differs from those of the others, or has jumped. */
         CLOCK_WRONG,

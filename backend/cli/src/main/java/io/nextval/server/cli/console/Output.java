@@ -92,7 +92,11 @@ public final class Output implements AutoCloseable {
         PrintWriter previous = file;
         try (PrintWriter opened = open(path)) {
             file = opened;
-            return action.getAsBoolean();
+            boolean result = action.getAsBoolean();
+            if (opened.checkError()) {
+                throw new IOException("cannot write the result to " + path);
+            }
+            return result;
         } finally {
             file = previous;
         }

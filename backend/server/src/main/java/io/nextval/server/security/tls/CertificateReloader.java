@@ -35,6 +35,7 @@ import java.util.concurrent.ScheduledExecutorService;
 final class CertificateReloader implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CertificateReloader.class);
     private static final long POLL_MILLIS = 1_000;
+    private static final String REFUSED = "a node with another certificate would refuse this one: ";
 
     private final TlsContexts.Files files;
     private final String raftHost;
@@ -116,9 +117,9 @@ final class CertificateReloader implements AutoCloseable {
         String why = due ? current.refusalAt(raftHost) : "";
         passed |= due && why.isEmpty();
         if (!why.isEmpty() && refusal.isEmpty()) {
-            LOG.error("the other nodes would refuse the TLS files of this node: {}", why);
+            LOG.error("the TLS files of this node are faulty: {}{}", REFUSED, why);
         }
-        refusal = why;
+        refusal = why.isEmpty() ? "" : REFUSED + why;
     }
 
     private void reload(List<String> found) {
@@ -129,8 +130,7 @@ final class CertificateReloader implements AutoCloseable {
                 return; // changed during the read; retry at the next poll
             }
             if (!why.isEmpty() && current.refusalAt(raftHost).isEmpty()) {
-                refusal = why; // a restart would load these files
-                throw new TlsException("the other nodes would refuse this node: " + why);
+                throw new TlsException(REFUSED + why);
             }
             current = read;
             passed = false;
@@ -141,7 +141,10 @@ final class CertificateReloader implements AutoCloseable {
                     read.certificate().getSubjectX500Principal(),
                     read.firstToExpire().getNotAfter().toInstant());
         } catch (TlsException | RuntimeException e) {
-            if (!found.equals(rejectedStamps)) {
+            if (found.equals(rejectedStamps)) {
+                // The files are not just being replaced, and a restart would read them.
+                refusal = String.valueOf(e.getMessage());
+            } else {
                 LOG.error(
                         "keeping the current certificate, valid until {}, because the new"
                                 + " TLS files cannot be used: {}",

@@ -7,7 +7,7 @@ package io.nextval.server.security.tls;
  * @param ends the Unix time at which that certificate expires, or 0 without TLS
  * @param began the Unix time at which it became valid, or 0 without TLS
  * @param authority its subject if it is a CA's certificate; empty if it is the node's own
- * @param refusal why the other nodes would refuse the node's files; empty if they would not
+ * @param refusal why the node cannot load its files, or its peers would refuse them; else empty
  */
 public record CertificateStatus(long ends, long began, String authority, String refusal) {
     /** The status of a node without TLS. */

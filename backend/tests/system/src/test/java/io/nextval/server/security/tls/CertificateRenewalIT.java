@@ -47,13 +47,16 @@ final class CertificateRenewalIT {
         try (ThreeNodes nodes = new ThreeNodes(directory, config -> secured(config, ca))) {
             url = nodes.url(1) + "?tls=disable";
 
+            install("n3", old.issueWith("next", "20", "subjectAltName=DNS:elsewhere"));
+            awaitRefusal("127.0.0.1");
+
             install("n3", old.issueWith("next", "20", NAMES, "extendedKeyUsage=serverAuth"));
-            awaitRefusal();
+            awaitRefusal("TLS client");
             assertThat(daysLeft("n3")).isBetween(9L, 11L);
 
             nodes.restart(3);
             awaitDaysLeft("n3", 20);
-            awaitRefusal();
+            awaitRefusal("TLS client");
 
             TestAuthority next = new TestAuthority(directory, "new", "60");
             concatenate(ca, old.cert(), next.cert());
@@ -88,14 +91,14 @@ final class CertificateRenewalIT {
                 url, "SELECT kind, problem FROM nextval.problems WHERE kind LIKE 'certificate%'");
     }
 
-    private void awaitRefusal() {
+    private void awaitRefusal(String reason) {
         await().atMost(LIMIT)
                 .untilAsserted(
                         () ->
                                 assertThat(problems())
                                         .singleElement()
                                         .asString()
-                                        .contains("certificate_refused", "node n3", "TLS client"));
+                                        .contains("certificate_refused", "node n3", reason));
     }
 
     /** Returns -1 if the node does not report. */
