@@ -135,7 +135,8 @@ final class KubernetesFaultIT {
             run(earlierJoinStep() + "; kubectl apply -f " + earlier("kubernetes.yaml"));
             run(ROLLING_UPDATE);
             String withWrongValue = page.block("adopt").replace("nodes=3", "storage.className=a");
-            assertThat(run("! sh -e <<'END'\n" + withWrongValue + "\nEND")).contains("Forbidden");
+            assertThat(run("! sh <<'END'\n" + withWrongValue + "\nEND")).contains("Forbidden");
+            assertThat(nodeTemplate().variables("nextval-0")).containsKey("NEXTVAL_PEERS");
             follow("adopt", 3, 3, application);
             assertThat(nodeTemplate().variables("nextval-0")).doesNotContainKey("NEXTVAL_PEERS");
             assertThat(object("statefulset/nextval").text("spec.updateStrategy.type"))
