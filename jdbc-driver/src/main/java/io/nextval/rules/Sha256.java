@@ -6,15 +6,20 @@ import java.security.NoSuchAlgorithmException;
 
 /** The SHA-256 of short texts. Thread-safe. */
 public final class Sha256 {
-    /** Every keyed draw needs a digest, and a new one would be a seventh of its garbage. */
-    private static final ThreadLocal<MessageDigest> OF_THREAD =
-            ThreadLocal.withInitial(Sha256::find);
+    /** Never updated. Copying it costs less than a search among the security providers. */
+    private static final MessageDigest EMPTY = find();
 
     private Sha256() {}
 
     /** Returns the 32 bytes of the digest of the text in UTF-8. */
     public static byte[] of(String text) {
-        return OF_THREAD.get().digest(text.getBytes(StandardCharsets.UTF_8));
+        MessageDigest digest;
+        try {
+            digest = (MessageDigest) EMPTY.clone();
+        } catch (CloneNotSupportedException ofAnotherProvider) {
+            digest = find();
+        }
+        return digest.digest(text.getBytes(StandardCharsets.UTF_8));
     }
 
     private static MessageDigest find() {
