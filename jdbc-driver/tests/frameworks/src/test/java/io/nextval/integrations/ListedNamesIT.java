@@ -148,7 +148,8 @@ final class ListedNamesIT {
         try (Connection first = DriverManager.getConnection(url);
                 Connection second = DriverManager.getConnection(url)) {
             assertThat(first.getWarnings().getMessage())
-                    .contains("public.parcels.id (parcels_id_seq)", "disable the database's sequence")
+                    .contains(
+                            "public.parcels.id (parcels_id_seq)", "disable the database's sequence")
                     .doesNotContain("local", "Orders");
             assertThat(logged).containsExactly(first.getWarnings().getMessage());
             first.clearWarnings();

@@ -102,6 +102,11 @@ final class KubernetesFaultIT {
             run(
                     "until nextval sql -c 'SELECT zone FROM nextval.nodes' | grep east; do sleep 1; done");
 
+            pastedInVain(page.block("recreate"));
+            pastedInVain("NEXTVAL_PASSWORD=wrong\n" + page.block("replace"));
+            assertThat(run("kubectl get pvc -o yaml")).doesNotContain("deletionTimestamp");
+            assertThat(pods.made()).as("pods after refused commands").isEqualTo(made);
+
             follow("replace", 1, 3, application);
             follow("grow", 1, 4, application);
             assertThat(refused(HELM_UPGRADE + " --set nodes=3")).contains("nextval-3 still serves");
@@ -135,7 +140,7 @@ final class KubernetesFaultIT {
             run(earlierJoinStep() + "; kubectl apply -f " + earlier("kubernetes.yaml"));
             run(ROLLING_UPDATE);
             String withWrongValue = page.block("adopt").replace("nodes=3", "storage.className=a");
-            assertThat(run("! sh <<'END'\n" + withWrongValue + "\nEND")).contains("Forbidden");
+            assertThat(pastedInVain(withWrongValue)).contains("Forbidden");
             assertThat(nodeTemplate().variables("nextval-0")).containsKey("NEXTVAL_PEERS");
             follow("adopt", 3, 3, application);
             assertThat(nodeTemplate().variables("nextval-0")).doesNotContainKey("NEXTVAL_PEERS");
@@ -478,6 +483,11 @@ final class KubernetesFaultIT {
     /** Returns what a command prints, and fails unless it does. */
     private String refused(String command) throws IOException {
         return run("! " + command);
+    }
+
+    /** Runs commands as a user's shell does, which goes on after an error. The last must fail. */
+    private String pastedInVain(String commands) throws IOException {
+        return refused("sh <<'END'\n" + commands + "\nEND");
     }
 
     /** As {@link #run}, but no pod starts meanwhile. */
