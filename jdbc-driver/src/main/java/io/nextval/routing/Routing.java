@@ -27,7 +27,7 @@ public final class Routing {
     private static final int ROUTERS_MAX = 64;
     private static final Map<RouterKey, Router> ROUTERS = new ConcurrentHashMap<>();
 
-    private record RouterKey(Vendor vendor, String schema, String sequences) {}
+    private record RouterKey(Vendor vendor, Vendor naming, String schema, String sequences) {}
 
     private Routing() {}
 
@@ -121,10 +121,11 @@ public final class Routing {
     }
 
     private static Router router(RoutingUrl url, Vendor vendor) throws SQLException {
-        RouterKey key = new RouterKey(vendor, url.schema(), url.sequences());
+        Vendor naming = Vendor.of(url.realUrl());
+        RouterKey key = new RouterKey(vendor, naming, url.schema(), url.sequences());
         Router router = ROUTERS.get(key);
         if (router == null) {
-            router = new Router(vendor, url.listed());
+            router = new Router(vendor, naming, url.listed());
             if (ROUTERS.size() >= ROUTERS_MAX) {
                 ROUTERS.clear();
             }

@@ -1,7 +1,6 @@
 package io.nextval.routing.database;
 
 import io.nextval.routing.text.Router;
-import io.nextval.routing.text.Vendor;
 import io.nextval.routing.url.GlobalName;
 
 import java.sql.Connection;
@@ -137,7 +136,6 @@ public final class LocalDraws {
     private static List<Column> byDefault(
             Connection database, Router router, String sql, int timeoutSeconds)
             throws SQLException {
-        Vendor vendor = router.vendor();
         PostgresTables tables = new PostgresTables(database, router.listed());
         List<Column> found = new ArrayList<>();
         try (PreparedStatement query = database.prepareStatement(sql)) {
@@ -145,7 +143,7 @@ public final class LocalDraws {
             query.setMaxRows(ROWS_MAX);
             try (ResultSet rows = query.executeQuery()) {
                 while (rows.next()) {
-                    Router inSchema = router.in(vendor.fold(rows.getString(1), true));
+                    Router inSchema = router.in(router.naming().fold(rows.getString(1), true));
                     String column = column(rows);
                     for (GlobalName each : inSchema.drawnBy(rows.getString(4), tables)) {
                         found.add(new Column(column, each));

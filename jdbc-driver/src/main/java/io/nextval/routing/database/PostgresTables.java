@@ -42,7 +42,12 @@ public final class PostgresTables implements Tables {
                 String sequence = row.next() ? row.getString(1) : null;
                 boolean global =
                         sequence != null
-                                && NameResolver.of(sequence, Vendor.POSTGRESQL, listed).sequence()
+                                && NameResolver.of(
+                                                        sequence,
+                                                        Vendor.POSTGRESQL,
+                                                        Vendor.POSTGRESQL,
+                                                        listed)
+                                                .sequence()
                                         != null;
                 String usual = global ? null : usual(table, column);
                 return usual == null ? sequence : usual;

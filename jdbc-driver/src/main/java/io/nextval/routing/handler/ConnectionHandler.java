@@ -80,7 +80,7 @@ public final class ConnectionHandler extends Handler implements GlobalSequences 
 
     @Override
     public @Nullable GlobalName find(String name) throws SQLException {
-        return NameResolver.of(name, router.vendor(), listed()).sequence();
+        return NameResolver.of(name, router.vendor(), router.naming(), listed()).sequence();
     }
 
     @Override
@@ -112,7 +112,7 @@ public final class ConnectionHandler extends Handler implements GlobalSequences 
 
     private String schema() throws SQLException {
         String schema = router.vendor() == Vendor.MARIADB ? real.getCatalog() : real.getSchema();
-        return schema == null ? "" : router.vendor().fold(schema, true);
+        return schema == null ? "" : router.naming().fold(schema, true);
     }
 
     RowFunctions functions() {

@@ -147,9 +147,9 @@ final class MergedRows extends Handler {
     }
 
     private boolean listed(@Nullable String schema, String name) {
-        Vendor vendor = router.vendor();
-        String qualifier = schema == null ? null : vendor.fold(schema, true);
-        return router.listed().find(qualifier, vendor.fold(name, true)) != null;
+        Vendor naming = router.naming();
+        String qualifier = schema == null ? null : naming.fold(schema, true);
+        return router.listed().find(qualifier, naming.fold(name, true)) != null;
     }
 
     private boolean isListed() throws SQLException {
@@ -226,7 +226,7 @@ final class MergedRows extends Handler {
             case "sequence_catalog", "table_cat" -> view.catalog == null ? text : view.catalog;
             case "sequence_schema", "schemaname", "table_schem" -> schema(text);
             case "sequence_name", "sequencename", "table_name", "name" ->
-                    router.vendor().stored(text);
+                    router.naming().stored(text);
             default -> text;
         };
     }
@@ -234,7 +234,7 @@ final class MergedRows extends Handler {
     private String schema(String global) {
         return view.schema != null && global.equals(router.listed().clusterSchema())
                 ? view.schema
-                : router.vendor().stored(global);
+                : router.naming().stored(global);
     }
 
     private static @Nullable Object nothing(Class<?> type) {

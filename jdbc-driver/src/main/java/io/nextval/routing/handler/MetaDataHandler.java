@@ -78,7 +78,7 @@ final class MetaDataHandler extends Handler {
 
     /** Folds a name pattern to the cluster's lower case, unless the database is PostgreSQL. */
     private @Nullable String lower(@Nullable String pattern) {
-        return pattern == null || connection.router().vendor() == Vendor.POSTGRESQL
+        return pattern == null || connection.router().naming() == Vendor.POSTGRESQL
                 ? pattern
                 : pattern.toLowerCase(Locale.ROOT);
     }

@@ -52,7 +52,12 @@ class PreparedHandler extends StatementHandler {
         }
         boolean read = args[1] instanceof Reader || args[1] instanceof InputStream;
         String name = read ? "" : args[1].toString(); // also covers vendor string types
-        Named named = NameResolver.of(name, connection.router().vendor(), connection.listed());
+        Named named =
+                NameResolver.of(
+                        name,
+                        connection.router().vendor(),
+                        connection.router().naming(),
+                        connection.listed());
         if (read || !named.equals(Named.LOCAL)) {
             throw RoutingErrors.refused(
                     "a bind parameter that may name a global sequence ("

@@ -9,12 +9,14 @@ import java.sql.SQLException;
 /** Resolves the sequence names of one statement. */
 public final class NameResolver {
     private final Vendor vendor;
+    private final Vendor naming;
     private final ListedNames listed;
     private final Tables tables;
     private boolean asked;
 
-    NameResolver(Vendor vendor, ListedNames listed, Tables tables) {
+    NameResolver(Vendor vendor, Vendor naming, ListedNames listed, Tables tables) {
         this.vendor = vendor;
+        this.naming = naming;
         this.listed = listed;
         this.tables = tables;
     }
@@ -25,11 +27,11 @@ public final class NameResolver {
     }
 
     /** Resolves a name in a string, such as {@code shop."Orders"}. */
-    public static Named of(String text, Vendor vendor, ListedNames listed) {
+    public static Named of(String text, Vendor vendor, Vendor naming, ListedNames listed) {
         if (vendor == Vendor.POSTGRESQL && isNumber(text)) {
             return listed.mayBe("*") ? Named.UNCLEAR : Named.LOCAL; // an OID
         }
-        SqlText.Name name = NameText.read(text, vendor);
+        SqlText.Name name = NameText.read(text, vendor, naming);
         return name == null ? Named.LOCAL : Named.of(listed.find(name.qualifier(), name.name()));
     }
 
@@ -39,7 +41,7 @@ public final class NameResolver {
     }
 
     Named text(String text) {
-        return of(text, vendor, listed);
+        return of(text, vendor, naming, listed);
     }
 
     Named identifier(@Nullable String qualifier, String name) {

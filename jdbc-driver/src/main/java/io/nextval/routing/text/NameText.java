@@ -9,16 +9,23 @@ import org.jspecify.annotations.Nullable;
 public final class NameText {
     private final String text;
     private final Vendor vendor;
+    private final Vendor naming;
     private int at;
 
-    private NameText(String text, Vendor vendor) {
+    private NameText(String text, Vendor vendor, Vendor naming) {
         this.text = text.strip();
         this.vendor = vendor;
+        this.naming = naming;
     }
 
     /** Returns the name in a string, or null if it is malformed. */
     public static SqlText.@Nullable Name read(String text, Vendor vendor) {
-        return new NameText(text, vendor).read();
+        return read(text, vendor, vendor);
+    }
+
+    /** See {@link Router#naming}. */
+    static SqlText.@Nullable Name read(String text, Vendor vendor, Vendor naming) {
+        return new NameText(text, vendor, naming).read();
     }
 
     private SqlText.@Nullable Name read() {
@@ -45,7 +52,7 @@ public final class NameText {
             while (at < text.length() && text.charAt(at) != '.') {
                 at++;
             }
-            return at == start ? null : vendor.fold(text.substring(start, at).strip(), false);
+            return at == start ? null : naming.fold(text.substring(start, at).strip(), false);
         }
         char close = first == '[' ? ']' : first;
         StringBuilder name = new StringBuilder();
@@ -53,7 +60,7 @@ public final class NameText {
         while (at < text.length()) {
             char c = text.charAt(at++);
             if (c == close && (at == text.length() || text.charAt(at) != close)) {
-                return vendor.fold(name.toString(), true);
+                return naming.fold(name.toString(), true);
             }
             at += c == close ? 1 : 0;
             name.append(c);

@@ -18,17 +18,32 @@ public final class Router {
     private static final int SCHEMAS_MAX = 100;
 
     private final Vendor vendor;
+    private final Vendor naming;
     private final ListedNames listed;
     private final Map<String, Route> known = new ConcurrentHashMap<>();
     private final Map<String, Router> bySchema = new ConcurrentHashMap<>();
 
     public Router(Vendor vendor, ListedNames listed) {
+        this(vendor, vendor, listed);
+    }
+
+    public Router(Vendor vendor, Vendor naming, ListedNames listed) {
         this.vendor = vendor;
+        this.naming = naming;
         this.listed = listed;
     }
 
     public Vendor vendor() {
         return vendor;
+    }
+
+    /**
+     * Returns the vendor whose rules for case give a sequence its name on the cluster. The URL
+     * alone decides that, also behind another wrapper: other rules would lead to another sequence
+     * than the one that an application has used so far.
+     */
+    public Vendor naming() {
+        return naming;
     }
 
     public ListedNames listed() {
@@ -40,7 +55,8 @@ public final class Router {
         if (bySchema.size() >= SCHEMAS_MAX) {
             bySchema.clear();
         }
-        return bySchema.computeIfAbsent(schema, each -> new Router(vendor, listed.in(each)));
+        return bySchema.computeIfAbsent(
+                schema, each -> new Router(vendor, naming, listed.in(each)));
     }
 
     /**
@@ -55,8 +71,8 @@ public final class Router {
         }
         Route route = known.get(sql);
         if (route == null) {
-            NameResolver names = new NameResolver(vendor, listed, tables);
-            route = find(new SqlText(sql, vendor), names);
+            NameResolver names = new NameResolver(vendor, naming, listed, tables);
+            route = find(new SqlText(sql, vendor, naming), names);
             if (known.size() >= REMEMBERED_MAX) {
                 known.clear();
             }
@@ -72,9 +88,9 @@ public final class Router {
             throws SQLException {
         List<GlobalName> drawn = new ArrayList<>();
         if (expression != null && Hints.mayUseSequences(expression)) {
-            SqlText sql = new SqlText("SELECT " + expression, vendor);
+            SqlText sql = new SqlText("SELECT " + expression, vendor, naming);
             for (SequenceCall call :
-                    CallFinder.find(sql, new NameResolver(vendor, listed, tables))) {
+                    CallFinder.find(sql, new NameResolver(vendor, naming, listed, tables))) {
                 GlobalName sequence = call.sequence();
                 if (sequence != null && call.kind() == SequenceCall.Kind.NEXT) {
                     drawn.add(sequence);

@@ -15,18 +15,25 @@ public final class SqlText {
 
     private final String text;
     private final Vendor vendor;
+    private final Vendor naming;
     private final List<Token> tokens;
     private final boolean piece;
     private final boolean codeInComments;
 
     public SqlText(String text, Vendor vendor) {
-        this(text, vendor, false);
+        this(text, vendor, vendor);
     }
 
-    private SqlText(String text, Vendor vendor, boolean piece) {
+    /** See {@link Router#naming}. */
+    SqlText(String text, Vendor vendor, Vendor naming) {
+        this(text, vendor, naming, false);
+    }
+
+    private SqlText(String text, Vendor vendor, Vendor naming, boolean piece) {
         List<Token> all = VendorTokenizer.tokens(text, vendor);
         this.text = text;
         this.vendor = vendor;
+        this.naming = naming;
         this.tokens = all.stream().filter(Token::isSignificant).toList();
         this.piece = piece;
         this.codeInComments =
@@ -34,8 +41,8 @@ public final class SqlText {
     }
 
     /** Tokenizes a code fragment from a string literal, which may begin and end anywhere. */
-    static SqlText piece(String code, Vendor vendor) {
-        return new SqlText(code, vendor, true);
+    SqlText piece(String code) {
+        return new SqlText(code, vendor, naming, true);
     }
 
     boolean isPiece() {
@@ -67,7 +74,7 @@ public final class SqlText {
                 plain.append(text, token.start(), token.end());
             }
         }
-        return new SqlText(plain.toString().stripTrailing(), vendor);
+        return new SqlText(plain.toString().stripTrailing(), vendor, naming);
     }
 
     String whole() {
@@ -137,7 +144,7 @@ public final class SqlText {
     /** Returns the identifier, unquoted and case-folded for the cluster. */
     public String identifier(int index) {
         boolean quoted = is(index, Token.Kind.QUOTED);
-        return vendor.fold(quoted ? literal(index).value() : text(index), quoted);
+        return naming.fold(quoted ? literal(index).value() : text(index), quoted);
     }
 
     /** The name that starts here, or null. */

@@ -67,17 +67,17 @@ final class UnseenUse {
                             || (sql.is(i, Token.Kind.QUOTED)
                                     && (depth > 1 || sql.vendor() == Vendor.MARIADB));
             if (text) {
-                found = code(sql.literal(i).value(), sql.vendor(), depth);
+                found = code(sql.literal(i).value(), sql, depth);
             }
         }
         return found;
     }
 
-    private @Nullable String code(String code, Vendor vendor, int depth) throws SQLException {
+    private @Nullable String code(String code, SqlText outer, int depth) throws SQLException {
         if (!Hints.mayUseSequences(code)) {
             return null;
         }
-        SqlText sql = SqlText.piece(code, vendor);
+        SqlText sql = outer.piece(code);
         for (SequenceCall call : CallFinder.find(sql, names)) {
             GlobalName sequence = call.sequence();
             if (sequence != null) {

@@ -65,6 +65,24 @@ final class NestedWrapperIT {
         }
     }
 
+    /** Release 0.7.0 gave these names to the cluster in lower case. */
+    @ParameterizedTest
+    @ValueSource(strings = {"aws-wrapper", "p6spy"})
+    void aQuotedNameKeepsItsSequence(String wrapper) throws SQLException {
+        try (Connection connection = open(wrapper, "note_seq")) {
+            Numbers.run(connection, "CREATE SEQUENCE IF NOT EXISTS \"NOTE_SEQ\"");
+            for (String draw :
+                    new String[] {
+                        "SELECT nextval('\"NOTE_SEQ\"')",
+                        "INSERT INTO note (id) VALUES (nextval('\"NOTE_SEQ\"')) RETURNING id"
+                    }) {
+                assertThat(Numbers.of(connection, draw))
+                        .isEqualTo(Numbers.of(node, "SELECT last_value FROM note_seq"))
+                        .allMatch(id -> id > 5000);
+            }
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"aws-wrapper", "p6spy"})
     void reportsAColumnThatDrawsFromAListedSequence(String wrapper) throws SQLException {
