@@ -24,10 +24,13 @@ final class SettingValues {
     private static final Pattern OPERATOR =
             Pattern.compile("(?i)[=<>()]|\\s(and|or|is|in|not|like|between)\\s");
 
-    /** Tells a condition in double quotes from a quoted name, such as "Is In Book". */
-    private static final Pattern CONDITION =
+    /**
+     * What a quoted name such as "Is In Book" lacks. In doubt, a text is a condition: the database
+     * refuses a name without its quotes, but MySQL and SQLite read a quoted condition as false.
+     */
+    private static final Pattern NOT_IN_A_NAME =
             Pattern.compile(
-                    "[=<>]|^\\(|\\w\\(|\\s(AND|OR|and|or)\\s|(?i:\\s(is\\s++(not\\s++)?(null|true|false|distinct)\\b|in\\s*+\\(|i?like\\s++'|between\\s))");
+                    "[^\\p{L} ]| (AND|OR|IS|IN|NOT|LIKE|and|or|like) |(?i: (null|true|false|unknown|distinct|between)\\b)");
 
     private static final Pattern TWO_WORDS =
             Pattern.compile(
@@ -110,7 +113,8 @@ final class SettingValues {
                     ? inner
                     : value;
         } else if (CONDITIONS.contains(key)) {
-            return (isDouble ? CONDITION : OPERATOR).matcher(inner).find() ? inner : value;
+            boolean isName = isDouble && !NOT_IN_A_NAME.matcher(inner).find();
+            return OPERATOR.matcher(inner).find() && !isName ? inner : value;
         } else if (key.equals("sequence") && inner.matches("public\\.\\w++")) {
             return inner;
         } else if (key.equals("order-by")) {

@@ -197,6 +197,10 @@ final class TableFileTest {
                     when = "is final"                         | "is final"
                     when = "Is In Book"                       | "Is In Book"
                     when = "Paid And Sent"                    | "Paid And Sent"
+                    when = "NOT (draft)"                      | NOT (draft)
+                    when = "paid_at NOT NULL"                 | paid_at NOT NULL
+                    when = "state LIKE final"                 | state LIKE final
+                    when = "is_paid And is_sent"              | is_paid And is_sent
                     when = "paid AND sent"                    | paid AND sent
                     when = "paid IS NOT NULL"                 | paid IS NOT NULL
                     number-column = [Invoice #] # the text    | [Invoice #]
