@@ -140,7 +140,7 @@ public final class CounterComparison implements AutoCloseable {
                     }
                 }
             }
-            comparison.compare(List.of(), true);
+            comparison.walkWithoutPositions();
         }
     }
 
@@ -196,17 +196,29 @@ public final class CounterComparison implements AutoCloseable {
                 if (walk != null) {
                     walk.end();
                 }
-                walk = new Walk(item);
+                // A counter's position sorts before its rows.
+                walk = new Walk(item.isRow() ? position(item, counters.origin()) : item.position());
             }
-            if (item.isOutside()) {
-                walk.addOutside(item);
-            } else if (item.isRow()) {
-                walk.add(item);
-            }
+            walk.take(item);
         }
         if (walk != null) {
             walk.end();
         }
+    }
+
+    /** Asks only for accounts. A position would need SELECT, and an auditor may have only USAGE. */
+    private void walkWithoutPositions() throws SQLException {
+        Walk walk = null;
+        for (Item row : numbers) {
+            if (walk == null || !walk.isOf(row)) {
+                walk = new Walk(position(row, Long.MAX_VALUE));
+            }
+            walk.take(row);
+        }
+    }
+
+    private static Position position(Item row, long last) {
+        return new Position(row.series(), row.period(), last, Long.MIN_VALUE);
     }
 
     /** Passes the rows of one counter in the order of their numbers. */
@@ -219,11 +231,8 @@ public final class CounterComparison implements AutoCloseable {
         /** The last row of each table that is beyond the counter. */
         private final Map<Integer, Item> beyond = new HashMap<>();
 
-        /** A counter's position sorts before its rows. */
-        Walk(Item first) {
-            Position fresh =
-                    new Position(first.series(), first.period(), counters.origin(), Long.MIN_VALUE);
-            this.position = first.isRow() ? fresh : first.position();
+        Walk(Position position) {
+            this.position = position;
             this.accounts = counters.new Accounts(position);
         }
 
@@ -231,7 +240,15 @@ public final class CounterComparison implements AutoCloseable {
             return item.series().equals(position.series()) && item.period() == position.period();
         }
 
-        void add(Item row) throws SQLException {
+        void take(Item item) throws SQLException {
+            if (item.isOutside()) {
+                addOutside(item);
+            } else if (item.isRow()) {
+                add(item);
+            }
+        }
+
+        private void add(Item row) throws SQLException {
             Item before = last;
             last = row;
             if (row.rank() - position.last() >= counters.step()) {
@@ -263,7 +280,7 @@ public final class CounterComparison implements AutoCloseable {
         }
 
         /** Takes a row outside {@code where}. It arrives after the other rows with its number. */
-        void addOutside(Item row) throws SQLException {
+        private void addOutside(Item row) throws SQLException {
             lastOutside = row;
             if (last != null && last.rank() == row.rank() && drawn(row) != null) {
                 long number = counters.rank(row.rank());

@@ -33,6 +33,7 @@ final class Migration {
      * What a table is to have.
      *
      * @param hasInferredKeys whether a due row without a key may have drawn its number already
+     * @param keepsEarlier whether the triggers of an earlier release stay as they are
      * @param takeover null to record none
      */
     record Aim(
@@ -40,6 +41,7 @@ final class Migration {
             boolean hasInferredKeys,
             boolean notifies,
             boolean isStrict,
+            boolean keepsEarlier,
             @Nullable TakeoverRecord takeover) {}
 
     private Migration(TargetTable target) {
@@ -65,6 +67,10 @@ final class Migration {
     private void plan(Aim aim, Request.Accepted accepted, Findings findings) throws SQLException {
         NameAllocator names = new NameAllocator(target);
         OwnTriggers triggers = new OwnTriggers(target, names, aim.hasInferredKeys);
+        if (aim.keepsEarlier && triggers.keepEarlier()) {
+            findings.notes.add(
+                    "the triggers are those of release 0.6.0 or 0.7.0, and stay as they are, because only the table's owner may replace them. If you have changed the table file since, run the command as the owner");
+        }
         List<Guard> others = triggers.others();
         boolean sharesKey = others.stream().anyMatch(guard -> guard.hasKey(target.keySql()));
         addColumn();

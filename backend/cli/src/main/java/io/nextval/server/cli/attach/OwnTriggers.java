@@ -30,6 +30,7 @@ final class OwnTriggers {
     private final List<Trigger> all;
     private final GuardRules rules;
     private final List<String> wayBack = new ArrayList<>();
+    private List<Trigger> kept = List.of();
 
     private interface Source {
         Creation create(String name, String mark) throws SQLException;
@@ -67,6 +68,29 @@ final class OwnTriggers {
                 .map(trigger -> Guard.in(trigger.source()))
                 .filter(Objects::nonNull)
                 .toList();
+    }
+
+    /**
+     * Lets the triggers count as current that release 0.6.0 or 0.7.0 has created in PostgreSQL for
+     * this sequence and these columns. Only they have their mark on the line of its declaration.
+     *
+     * @return whether the table has such triggers
+     */
+    boolean keepEarlier() {
+        kept =
+                all.stream()
+                        .filter(
+                                each ->
+                                        each.role() != Role.TAKEOVER
+                                                && each.isEnabled()
+                                                && each.source()
+                                                        .contains(
+                                                                "text := '"
+                                                                        + target.newGuard()
+                                                                                .mark(each.role())
+                                                                        + ','))
+                        .toList();
+        return !kept.isEmpty();
     }
 
     boolean has(Role role) {
@@ -191,7 +215,11 @@ final class OwnTriggers {
         List<Trigger> own = own(role);
         List<Trigger> current =
                 own.stream()
-                        .filter(each -> each.isEnabled() && each.source().contains(versioned))
+                        .filter(
+                                each ->
+                                        kept.contains(each)
+                                                || (each.isEnabled()
+                                                        && each.source().contains(versioned)))
                         .toList();
         if (current.size()
                 == unnamed.create().stream()

@@ -90,6 +90,11 @@ final class Privileges {
         return target.dialect() instanceof PostgresDialect || has("TRIGGER");
     }
 
+    /** In PostgreSQL, only the table's owner may. */
+    boolean allowAlter() {
+        return has("ALTER");
+    }
+
     private boolean has(String privilege) {
         return held.contains(privilege) || held.contains(ALL);
     }

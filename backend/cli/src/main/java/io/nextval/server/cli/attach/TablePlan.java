@@ -42,6 +42,7 @@ final class TablePlan {
     private final boolean isStrict;
     private final boolean beginsSwitch;
     private final boolean wasStrict;
+    private final Privileges privileges;
     private final Migration migration;
 
     private final List<String> states = new ArrayList<>();
@@ -64,6 +65,7 @@ final class TablePlan {
         this.counters = counters;
         this.counts = counts;
         this.report = report;
+        privileges = new Privileges(target);
         isInferred =
                 request.switches()
                         || counts.hasInferredKeys
@@ -94,7 +96,9 @@ final class TablePlan {
             record = null;
         }
         Numbering numbering = sequence.definition().numbering();
-        return new Migration.Aim(numbering, isInferred, request.notifies(), isStrict, record);
+        boolean keepsEarlier = request.applies() && !privileges.allowAlter();
+        return new Migration.Aim(
+                numbering, isInferred, request.notifies(), isStrict, keepsEarlier, record);
     }
 
     TargetTable target() {
@@ -231,7 +235,6 @@ final class TablePlan {
                 && sequence.exists()) {
             shared.checkRowsOutside();
         }
-        Privileges privileges = new Privileges(target);
         privileges.check(migration.effective(), request.applies(), findings);
         boolean isAttached = isAttached();
         Set<String> judged =

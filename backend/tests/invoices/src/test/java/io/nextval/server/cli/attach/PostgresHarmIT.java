@@ -258,6 +258,35 @@ final class PostgresHarmIT extends AttachFixture {
                 .containsExactly("2026-01-02|");
     }
 
+    @Test
+    void anAuditorWithUsageFindsANumberOutsideWhere() throws Exception {
+        Site site = empty("usage");
+        site.execute(
+                "CREATE TABLE invoice (id serial PRIMARY KEY, code text, deleted int)",
+                "INSERT INTO invoice (code, deleted) VALUES ('INV-1', NULL), ('INV-2', 1)");
+        Files.writeString(
+                site.file(),
+                "database = %s\nsequence = public.with_usage\ntable = invoice\nnumber-column = code\nwhere = deleted IS NULL\n"
+                        .formatted(site.database()));
+        site.run(
+                0,
+                "attach",
+                site.option(),
+                "--sequence-options=FORMAT 'INV-{N}'",
+                "--apply",
+                "--accept-outside-numbers",
+                "--write-table-file=" + site.file());
+        Sql.execute(
+                site.cluster(),
+                "CREATE USER auditor; GRANT USAGE ON SEQUENCE with_usage TO auditor");
+        site.run(0, "audit", site.option(), "--user=auditor");
+
+        site.execute("INSERT INTO invoice DEFAULT VALUES");
+        site.number();
+        assertThat(site.run(1, "audit", site.option(), "--user=auditor"))
+                .contains("number also outside where");
+    }
+
     private static Path released(String name) {
         return SourceTree.ROOT.resolve(
                 "backend/tests/invoices/src/test/resources/released/" + name);
@@ -297,6 +326,14 @@ final class PostgresHarmIT extends AttachFixture {
         site.number();
         assertThat(site.codes()).contains("INV-2026-101");
         site.audit(0);
+
+        String user = "app_" + commit;
+        site.execute("CREATE USER " + user, "GRANT SELECT, UPDATE ON invoice TO " + user);
+        Path ofUser = site.directory().resolve(user + ".table");
+        Files.writeString(
+                ofUser, Files.readString(site.file()).replace("user = postgres", "user = " + user));
+        assertThat(site.run(0, "attach", "--table-file=" + ofUser, "--apply"))
+                .contains("only the table's owner may replace them");
 
         site.run(0, "attach", site.option(), "--apply", "--strict-guard");
         assertRefused(site, "ALTER TABLE invoice DROP nextval_key", "depend");
