@@ -20,6 +20,8 @@ resources:
 
 # The volume of each node. Kubernetes refuses to change these values after the installation.
 storage:
+  # Kubernetes refuses a later change of this value. To enlarge a volume, raise
+  # spec.resources.requests.storage in its claim, if its storage class allows that.
   size: 10Gi
   # If empty, the default storage class applies.
   className: ""

@@ -65,15 +65,19 @@ final class Server implements AutoCloseable {
     /** Has an application flush rows in one transaction, which ends with commit or rollback. */
     void store(String application, String entity, int rows, String end)
             throws IOException, InterruptedException {
+        HttpResponse<String> response = request(application, entity, rows, end);
+        assertThat(response.statusCode()).as("%s%n%s", response.body(), log()).isEqualTo(200);
+    }
+
+    private HttpResponse<String> request(String application, String entity, int rows, String end)
+            throws IOException, InterruptedException {
         String uri =
                 "http://127.0.0.1:%d/%s/store?entity=%s&rows=%d&end=%s"
                         .formatted(port, application, entity, rows, end);
-        HttpResponse<String> response =
-                HttpClient.newHttpClient()
+        return HttpClient.newHttpClient()
                         .send(
                                 HttpRequest.newBuilder(URI.create(uri)).build(),
                                 HttpResponse.BodyHandlers.ofString());
-        assertThat(response.statusCode()).as("%s%n%s", response.body(), log()).isEqualTo(200);
     }
 
     void assertRollsBack(Shop shop) throws Exception {
@@ -97,6 +101,13 @@ final class Server implements AutoCloseable {
         store("shop", "Parcel", 500, "commit");
 
         assertThat(shop.ids("parcel")).hasSize(before + 500).allMatch(id -> id > Shop.FIRST_GLOBAL);
+    }
+
+    /** During an outage, stores more rows than any reserve has ids. */
+    void assertFailsBeforeThePoolTimesOut() throws IOException, InterruptedException {
+        long start = System.nanoTime();
+        assertThat(request("shop", "Parcel", 200_000, "commit").statusCode()).isEqualTo(500);
+        assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(30));
     }
 
     List<String> warningsOfMissingChecks() throws IOException {

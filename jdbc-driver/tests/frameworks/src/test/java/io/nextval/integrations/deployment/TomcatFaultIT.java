@@ -21,7 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** The manual's recipe on Tomcat's own distribution, with Hibernate in the web application. */
+/** The manual's recipes on Tomcat's own distribution, with Hibernate in the web application. */
 @Timeout(300)
 @Tag("thorough")
 @Tag("nightly")
@@ -61,9 +61,12 @@ final class TomcatFaultIT {
     @Test
     void theDriverInTheServerRollsBackAndOutlastsAnOutage() throws Exception {
         Server.install(home, "CATALINA_HOME");
+        String parameters = Programs.block(Server.PAGE, "reserveSequences").strip();
+        context = context.replace("sequences=*", "sequences=*" + parameters);
         try (Server server = start()) {
             server.assertRollsBack(shop);
             server.assertOutlastsAnOutage(shop, cluster);
+            server.assertFailsBeforeThePoolTimesOut();
             assertThat(server.warningsOfMissingChecks()).hasSize(1);
         }
     }
@@ -71,7 +74,6 @@ final class TomcatFaultIT {
     @Test
     void theDriverInTheApplicationAlsoChecksTheOptimizer() throws Exception {
         copy(Programs.driver(), "apps/shop/WEB-INF/lib");
-        context = context.replace("&amp;nextval.reserveSequences=parcel_seq", "");
         assertThat(context).doesNotContain("reserveSequences");
         try (Server server = start()) {
             server.assertRollsBack(shop);
