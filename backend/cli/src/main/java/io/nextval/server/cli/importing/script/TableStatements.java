@@ -193,6 +193,10 @@ final class TableStatements {
         boolean including = true;
         while (tokens.next() && !tokens.endsItem(depth)) {
             String word = tokens.word();
+            if (word.equals("SELECT")) { // the next statement, in a script that lacks a semicolon
+                query(table);
+                break;
+            }
             including = word.equals("INCLUDING") || (including && !word.equals("EXCLUDING"));
             if (word.equals("ALL") || word.equals("DEFAULTS")) {
                 defaults = including;
