@@ -170,6 +170,13 @@ final class DumpCommand implements Callable<Integer> {
         if (!advice.isEmpty()) {
             streams.err().println(advice);
         }
+        if (chosenMargin != null && chosenMargin > 0 && chosenMargin < MarginRule.DISTANCE) {
+            streams.err()
+                    .println(
+                            "warning: every load of this dump skips only "
+                                    + chosenMargin
+                                    + " numbers, so ids that are drawn after the dump can repeat. Take backups without --margin");
+        }
     }
 
     private DumpMargin margin() {

@@ -88,6 +88,14 @@ final class DumpMarginIT {
     }
 
     @Test
+    void theDumpWarnsOfAChosenMarginBelowTheDefault() {
+        assertThat(Run.of("dump", old, "--margin=5000").done().err()).contains("without --margin");
+        assertThat(Run.of("dump", old, "--margin=0").done().err()).isEmpty();
+        assertThat(Run.of("dump", old, "--margin=10000000").done().err())
+                .doesNotContain("without --margin");
+    }
+
+    @Test
     void aRestoreQuestionsAChosenMarginAndDropsItAfterLostRows() throws Exception {
         Path dump = dump("--margin=5");
 
