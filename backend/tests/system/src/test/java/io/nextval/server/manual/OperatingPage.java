@@ -67,14 +67,14 @@ public final class OperatingPage {
     }
 
     /**
-     * The commands of docs/operate/tls.md that create the certificates, with more names for the
+     * The commands of docs/operate/install.md that create the certificates, with more names for the
      * nodes.
      */
     public static String certificates(String names) throws IOException {
-        String text = Files.readString(DOCS.resolve("operate/tls.md"));
+        String text = Files.readString(DOCS.resolve("operate/install.md"));
         int begin = text.indexOf("openssl req");
-        return text.substring(begin, text.indexOf("nextval server", begin))
-                .replace("IP:127.0.0.1", "IP:127.0.0.1," + names);
+        return text.substring(begin, text.indexOf("openssl rand", begin))
+                .replace("DNS:db1,DNS:db2,DNS:db3", "DNS:localhost,IP:127.0.0.1," + names);
     }
 
     /** Returns a block, and records that it was run. */
