@@ -85,7 +85,7 @@ public record Guard(String sequence, String key, String number) {
     }
 
     /** Returns the condition for the rows of a guard; null if this source has none. */
-    static @Nullable String scopeIn(String source) {
+    public static @Nullable String scopeIn(String source) {
         Matcher scope = SCOPE.matcher(source);
         if (scope.find()) {
             return decoded(scope.group(scope.groupCount()));

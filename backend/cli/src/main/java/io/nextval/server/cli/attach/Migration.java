@@ -27,7 +27,7 @@ final class Migration {
     private final List<String> briefWayBack = new ArrayList<>();
 
     private final List<String> onlineWayBack = new ArrayList<>();
-    private boolean changesGuard;
+    private boolean changesScope;
 
     /**
      * What a table is to have.
@@ -74,7 +74,7 @@ final class Migration {
         List<Guard> others = triggers.others();
         boolean sharesKey = others.stream().anyMatch(guard -> guard.hasKey(target.keySql()));
         addColumn();
-        changesGuard = steps.addAll(triggers.guard());
+        changesScope = steps.addAll(triggers.guard()) && !triggers.keepScope();
         steps.addAll(triggers.notifier(aim.notifies));
         addDefault(sharesKey);
         addKeys(aim.hasInferredKeys);
@@ -132,8 +132,9 @@ final class Migration {
         return Stream.concat(steps.stream(), strictGuard.stream()).toList();
     }
 
-    boolean changesGuard() {
-        return changesGuard;
+    /** Whether a new guard may protect other rows than the present one. */
+    boolean changesScope() {
+        return changesScope;
     }
 
     private void addColumn() {

@@ -41,7 +41,18 @@ final class NumberedRows {
                 claimed.append(" OR (").append(scope).append(')');
             }
         }
-        forEach(rows, "CASE WHEN " + claimed + " THEN 1 ELSE 0 END = 0", sink);
+        try {
+            forEach(rows, "CASE WHEN " + claimed + " THEN 1 ELSE 0 END = 0", sink);
+        } catch (SQLException e) {
+            if (!String.valueOf(e.getSQLState()).startsWith("22")) {
+                throw e;
+            }
+            throw new SQLException(
+                    "cannot read the numbered rows outside where. Make series-column and date-column valid for every row, for example with CASE: "
+                            + e.getMessage(),
+                    e.getSQLState(),
+                    e);
+        }
     }
 
     /** Whether another guard's condition still runs. One of its columns may have been renamed. */

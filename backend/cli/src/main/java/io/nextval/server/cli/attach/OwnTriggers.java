@@ -93,6 +93,12 @@ final class OwnTriggers {
         return !kept.isEmpty();
     }
 
+    /** Whether the present guard has the description's condition for its rows. */
+    boolean keepScope() {
+        return own(Role.GUARD).stream()
+                .anyMatch(each -> target.columns().where().equals(Guard.scopeIn(each.source())));
+    }
+
     boolean has(Role role) {
         return !own(role).isEmpty();
     }

@@ -230,7 +230,7 @@ final class TablePlan {
         SharedRows shared = new SharedRows(target, counters, findings);
         claimsOtherRows = shared.checkOtherSequences(request);
         if (isGuardedWithKey()
-                && migration.changesGuard()
+                && migration.changesScope()
                 && target.hasScope()
                 && sequence.exists()) {
             shared.checkRowsOutside();

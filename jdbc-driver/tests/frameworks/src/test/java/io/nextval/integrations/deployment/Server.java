@@ -75,9 +75,9 @@ final class Server implements AutoCloseable {
                 "http://127.0.0.1:%d/%s/store?entity=%s&rows=%d&end=%s"
                         .formatted(port, application, entity, rows, end);
         return HttpClient.newHttpClient()
-                        .send(
-                                HttpRequest.newBuilder(URI.create(uri)).build(),
-                                HttpResponse.BodyHandlers.ofString());
+                .send(
+                        HttpRequest.newBuilder(URI.create(uri)).build(),
+                        HttpResponse.BodyHandlers.ofString());
     }
 
     void assertRollsBack(Shop shop) throws Exception {

@@ -287,6 +287,32 @@ final class PostgresHarmIT extends AttachFixture {
                 .contains("number also outside where");
     }
 
+    @Test
+    void aNewGuardWithTheSameConditionAcceptsARowThatHasLeftIt() throws Exception {
+        Site site = site("departed");
+        site.execute("ALTER TABLE invoice ADD deleted int");
+        site.apply(YEARLY, "--where=deleted IS NULL");
+        site.insertDue();
+        site.number();
+        site.execute("SET nextval.correction = 'on'", "UPDATE invoice SET deleted = 1");
+
+        // As after an upgrade, the guard has another version.
+        site.execute(
+                "UPDATE pg_proc SET prosrc = replace(prosrc, ', version ', ', version 0') WHERE proname LIKE 'nextval\\_%'");
+        assertThat(site.run(0, "attach", site.option(), "--apply")).contains("done: The guard");
+    }
+
+    @Test
+    void namesTheRemedyForADateThatARowOutsideWhereLacks() throws Exception {
+        Site site = site("undated");
+        site.execute("ALTER TABLE invoice ADD info text");
+        site.insertOld("acme", 1);
+        site.execute("UPDATE invoice SET tenant = 'note', info = 'see above'");
+        String[] options = site.invoice(YEARLY, "--where=tenant <> 'note'");
+        options[4] = "--date-column=CAST(info AS date)";
+        assertThat(site.attempt("attach", options).text()).contains("valid for every row");
+    }
+
     private static Path released(String name) {
         return SourceTree.ROOT.resolve(
                 "backend/tests/invoices/src/test/resources/released/" + name);
