@@ -111,7 +111,7 @@ public final class ConnectionHandler extends Handler implements GlobalSequences 
     }
 
     private String schema() throws SQLException {
-        String schema = router.vendor() == Vendor.MARIADB ? real.getCatalog() : real.getSchema();
+        String schema = router.naming() == Vendor.MARIADB ? real.getCatalog() : real.getSchema();
         return schema == null ? "" : router.naming().fold(schema, true);
     }
 

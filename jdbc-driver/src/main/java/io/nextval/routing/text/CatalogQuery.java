@@ -41,7 +41,7 @@ final class CatalogQuery {
 
     /** jOOQ's {@code WITH schemas(schema) AS …}, whose bind parameters are names of schemas. */
     private static boolean isOfSchemas(SqlText sql) {
-        boolean schemas = sql.vendor() == Vendor.POSTGRESQL && sql.areWords(0, "with", "schemas");
+        boolean schemas = sql.naming() == Vendor.POSTGRESQL && sql.areWords(0, "with", "schemas");
         for (int i = 2; schemas && i < sql.size(); i++) {
             SqlText.Name name = sql.isWord(i, "from") ? sql.name(i + 1) : null;
             if (name != null
@@ -64,7 +64,7 @@ final class CatalogQuery {
         boolean alias = sql.isIdentifier(next) && !isClause(next);
         next += alias ? 1 : 0;
         boolean plain = next >= sql.size() || sql.isSymbol(next, ";") || sql.isWord(next, "order");
-        if (sql.vendor() == Vendor.POSTGRESQL) {
+        if (sql.naming() == Vendor.POSTGRESQL) {
             return plain || sql.isWord(next, "where")
                     ? new Route.Merged(sql.whole(), sql.whole(), true)
                     : null;

@@ -38,7 +38,7 @@ public final class Router {
     }
 
     /**
-     * Returns the vendor whose rules for case give a sequence its name on the cluster. The URL
+     * Returns the vendor whose rules give a sequence its schema and name on the cluster. The URL
      * alone decides that, also behind another wrapper: other rules would lead to another sequence
      * than the one that an application has used so far.
      */

@@ -85,6 +85,10 @@ public final class SqlText {
         return vendor;
     }
 
+    Vendor naming() {
+        return naming;
+    }
+
     public int size() {
         return tokens.size();
     }

@@ -7,6 +7,7 @@ import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -14,7 +15,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 
 /** PostgreSQL behind a second wrapping driver, whose name takes the vendor's place in the URL. */
 @Timeout(120)
@@ -79,6 +82,19 @@ final class NestedWrapperIT {
                 assertThat(Numbers.of(connection, draw))
                         .isEqualTo(Numbers.of(node, "SELECT last_value FROM note_seq"))
                         .allMatch(id -> id > 5000);
+            }
+        }
+    }
+
+    /** The cluster's rows would have their names in upper case. */
+    @Test
+    void theDatabaseAnswersAFilteredQueryOfItsCatalog() throws SQLException {
+        try (Connection connection = open("p6spy", "note_seq")) {
+            String query = "SELECT sequencename FROM pg_sequences WHERE sequencename = 'note_seq'";
+            try (Statement statement = connection.createStatement();
+                    ResultSet row = statement.executeQuery(query)) {
+                assertThat(row.next()).isTrue();
+                assertThat(row.getString(1)).isEqualTo("note_seq");
             }
         }
     }
