@@ -77,20 +77,24 @@ final class OwnTriggers {
      * @return whether the table has such triggers
      */
     boolean keepEarlier() {
-        kept =
-                all.stream()
-                        .filter(
-                                each ->
-                                        each.role() != Role.TAKEOVER
-                                                && each.isEnabled()
-                                                && each.source()
-                                                        .contains(
-                                                                "text := '"
-                                                                        + target.newGuard()
-                                                                                .mark(each.role())
-                                                                        + ','))
-                        .toList();
+        kept = all.stream().filter(this::isEarlier).toList();
         return !kept.isEmpty();
+    }
+
+    private boolean isEarlier(Trigger trigger) {
+        Role role = trigger.role();
+        String source = trigger.source();
+        return role != null
+                && role != Role.TAKEOVER
+                && trigger.isEnabled()
+                && source.contains("text := '" + target.newGuard().mark(role) + ',')
+                && (role != Role.GUARD
+                        || (names(source, target.columns().series())
+                                && names(source, target.columns().date())));
+    }
+
+    private static boolean names(String source, @Nullable String sql) {
+        return sql == null || source.contains(sql);
     }
 
     /** Whether the present guard has the description's condition for its rows. */

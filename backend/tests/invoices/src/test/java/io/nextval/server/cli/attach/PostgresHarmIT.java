@@ -354,12 +354,19 @@ final class PostgresHarmIT extends AttachFixture {
         site.audit(0);
 
         String user = "app_" + commit;
-        site.execute("CREATE USER " + user, "GRANT SELECT, UPDATE ON invoice TO " + user);
+        site.execute(
+                "CREATE USER " + user,
+                "GRANT SELECT, UPDATE ON invoice TO " + user,
+                "CREATE FUNCTION idle() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN NULL; END'",
+                "CREATE TRIGGER idle AFTER UPDATE ON invoice FOR EACH ROW EXECUTE FUNCTION idle()");
         Path ofUser = site.directory().resolve(user + ".table");
         Files.writeString(
                 ofUser, Files.readString(site.file()).replace("user = postgres", "user = " + user));
         assertThat(site.run(0, "attach", "--table-file=" + ofUser, "--apply"))
                 .contains("only the table's owner may replace them");
+        Files.writeString(ofUser, Files.readString(ofUser).replace("= tenant", "= lower(tenant)"));
+        assertThat(site.run(1, "attach", "--table-file=" + ofUser, "--apply"))
+                .contains("nextval guard: sequence", "may not run the migration");
 
         site.run(0, "attach", site.option(), "--apply", "--strict-guard");
         assertRefused(site, "ALTER TABLE invoice DROP nextval_key", "depend");
