@@ -93,12 +93,15 @@ final class RoundTripsIT {
         assertThat(trips(LocalRow::new)).isEqualTo(new Trips(402, 0));
         assertThat(trips(LocalSingleRow::new)).isEqualTo(new Trips(10_201, 0));
 
-        for (Trips reserved : List.of(trips(ThousandsRow::new), trips(() -> new Invoice("x")))) {
+        // A reserve begins after a read of the catalog, and two reads are 200 ms apart. So the
+        // slow strict draws come between the two reserves.
+        Trips thousands = trips(ThousandsRow::new);
+        Trips strict = trips(SingleRow::new);
+        for (Trips reserved : List.of(thousands, trips(() -> new Invoice("x")))) {
             assertThat(reserved.database()).isEqualTo(201);
             assertThat(reserved.cluster()).isBetween(1L, 60L);
         }
 
-        Trips strict = trips(SingleRow::new);
         assertThat(strict.database()).isEqualTo(201);
         // During a slow run of single draws, the driver also sends a periodic request or two.
         assertThat(strict.cluster()).isBetween((long) ROWS, ROWS + 8L);
