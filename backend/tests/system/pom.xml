@@ -98,7 +98,7 @@
     <dependency>
       <groupId>org.yaml</groupId>
       <artifactId>snakeyaml</artifactId>
-      <version>2.7</version>
+      <version>${snakeyaml.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
