@@ -127,7 +127,7 @@ class AlertsFaultIT {
         Path programs = programs();
         assumeTrue(FaultyMachine.isPossible(), "no C compiler");
         assumeTrue(SmallDisk.isPossible(clusters.newDirectory()), "this user cannot mount a disk");
-        TestAuthority authority = new TestAuthority(directory, "ca");
+        TestAuthority authority = new TestAuthority(directory, "ca", "365");
         TestCluster cluster = clusters.prepare(1, certificate(authority, "60"));
         NodeProcess node = cluster.nodes().get(0);
         SmallDisk disk = new SmallDisk(node.address());
@@ -156,7 +156,7 @@ class AlertsFaultIT {
     void nodeLossAlertsFireOnlyAfterTheirCause() throws Exception {
         Path programs = programs();
         TestCluster cluster =
-                clusters.start(3, certificate(new TestAuthority(directory, "ca"), "60"));
+                clusters.start(3, certificate(new TestAuthority(directory, "ca", "365"), "60"));
         List<NodeProcess> nodes = cluster.nodes();
 
         try (Prometheus prometheus = watch(programs, cluster)) {
@@ -265,7 +265,7 @@ class AlertsFaultIT {
         int begin = page.indexOf("```yaml\n") + 8;
         String settings = page.substring(begin, page.indexOf("```", begin));
         assertThat(settings).contains(PAGES_NODES);
-        TestAuthority authority = new TestAuthority(directory, "ca");
+        TestAuthority authority = new TestAuthority(directory, "ca", "365");
         TestCluster cluster = clusters.start(1, certificate(authority, "60"));
         NodeProcess node = cluster.nodes().get(0);
         Sql.execute(cluster.url(), "CREATE USER prometheus PASSWORD 'secret'");
