@@ -170,7 +170,7 @@ public final class ConnectionHandler extends Handler implements GlobalSequences 
             }
             case "setReadOnly" -> {
                 call(real, method, args);
-                if (router.vendor() == Vendor.POSTGRESQL) {
+                if (router.naming() == Vendor.POSTGRESQL) {
                     cluster.setReadOnly(Boolean.TRUE.equals(first(args)));
                 }
                 return null;

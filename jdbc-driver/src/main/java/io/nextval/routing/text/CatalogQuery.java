@@ -36,7 +36,7 @@ final class CatalogQuery {
             return null;
         }
         CatalogQuery query = new CatalogQuery(sql, listed);
-        return sql.vendor() == Vendor.MARIADB ? query.ofMariaDb() : query.ofOneTable();
+        return sql.naming() == Vendor.MARIADB ? query.ofMariaDb() : query.ofOneTable();
     }
 
     /** jOOQ's {@code WITH schemas(schema) AS …}, whose bind parameters are names of schemas. */
@@ -77,7 +77,7 @@ final class CatalogQuery {
         return switch (table.name()) {
             case "sequences" -> qualifier.equals("information_schema");
             case "pg_sequences" -> qualifier.isEmpty() || qualifier.equals("pg_catalog");
-            case "all_sequences", "user_sequences" -> sql.vendor() == Vendor.ORACLE;
+            case "all_sequences", "user_sequences" -> sql.naming() == Vendor.ORACLE;
             default -> false;
         };
     }

@@ -60,7 +60,7 @@ public final class NameText {
         while (at < text.length()) {
             char c = text.charAt(at++);
             if (c == close && (at == text.length() || text.charAt(at) != close)) {
-                return naming.fold(name.toString(), true);
+                return (first == '[' ? vendor : naming).fold(name.toString(), true);
             }
             at += c == close ? 1 : 0;
             name.append(c);

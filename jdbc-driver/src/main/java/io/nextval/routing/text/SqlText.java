@@ -148,7 +148,8 @@ public final class SqlText {
     /** Returns the identifier, unquoted and case-folded for the cluster. */
     public String identifier(int index) {
         boolean quoted = is(index, Token.Kind.QUOTED);
-        return naming.fold(quoted ? literal(index).value() : text(index), quoted);
+        Vendor rules = text.charAt(start(index)) == '[' ? vendor : naming;
+        return rules.fold(quoted ? literal(index).value() : text(index), quoted);
     }
 
     /** The name that starts here, or null. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.routing.url.ListedNames;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -38,6 +39,26 @@ class RoutesTest {
             System.out.println("==== " + file + "\n" + found);
         }
         assertThat(found).isEqualTo(golden);
+    }
+
+    @Test
+    void behindAnotherWrapperANameInBracketsMeansThePlainName() throws SQLException {
+        assertThat(wrapped(Vendor.SQLSERVER, "SELECT NEXT VALUE FOR [Orders]"))
+                .isEqualTo(wrapped(Vendor.SQLSERVER, "SELECT NEXT VALUE FOR Orders"))
+                .startsWith("cluster: ");
+    }
+
+    @Test
+    void behindAnotherWrapperTheDatabaseListsItsOwnSequences() throws SQLException {
+        String tables =
+                "SELECT table_name FROM information_schema.tables WHERE table_type='SEQUENCE'";
+        assertThat(wrapped(Vendor.MARIADB, tables)).isEqualTo("database");
+        assertThat(wrapped(Vendor.ORACLE, "SELECT * FROM all_sequences")).isEqualTo("database");
+    }
+
+    private static String wrapped(Vendor vendor, String sql) throws SQLException {
+        Router router = new Router(vendor, Vendor.OTHER, ListedNames.parse("orders", "public"));
+        return outcome(router.route(sql, new ParcelsOnly()));
     }
 
     private static String said(Router router, String sql) throws SQLException {

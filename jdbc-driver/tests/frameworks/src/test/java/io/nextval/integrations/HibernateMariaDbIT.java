@@ -72,6 +72,25 @@ final class HibernateMariaDbIT {
     }
 
     @Test
+    void behindAnotherWrapperAnEntryWithADatabaseIsReported() throws SQLException {
+        System.setProperty("p6spy.config.appender", "com.p6spy.engine.spy.appender.StdoutLogger");
+        String url =
+                MARIADB.wrappedUrl("mem:HibernateMariaDbIT", "shop.tickets")
+                        .replace(":mariadb:", ":p6spy:mariadb:");
+        Sql.execute(NEXTVAL, "CREATE SCHEMA shop", "CREATE SEQUENCE shop.tickets START 5001");
+        try (Connection connection = DriverManager.getConnection(url);
+                Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery("SELECT NEXT VALUE FOR shop.tickets")) {
+            assertThat((Throwable) connection.getWarnings())
+                    .hasMessageContainingAll("DUPLICATE NUMBERS ARE POSSIBLE", "shop.tickets");
+            assertThat(row.next()).isTrue();
+            assertThat(row.getLong(1)).isEqualTo(5001);
+        } finally {
+            Sql.execute(NEXTVAL, "DROP SEQUENCE shop.tickets", "DROP SCHEMA shop");
+        }
+    }
+
+    @Test
     void numbersCommittedRows() throws SQLException {
         Sql.execute(NEXTVAL, "CREATE SEQUENCE bills PER YEAR FORMAT '{YY}-{N}' WITH ACCOUNTS");
         Sql.execute(

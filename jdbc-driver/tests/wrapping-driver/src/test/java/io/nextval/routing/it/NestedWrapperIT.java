@@ -86,6 +86,15 @@ final class NestedWrapperIT {
         }
     }
 
+    @Test
+    void aReadOnlyConnectionDrawsAsInEarlierReleases() throws SQLException {
+        try (Connection connection = open("p6spy", "note_seq")) {
+            connection.setReadOnly(true);
+            assertThat(Numbers.of(connection, "SELECT nextval('note_seq')"))
+                    .isEqualTo(Numbers.of(node, "SELECT last_value FROM note_seq"));
+        }
+    }
+
     /** The cluster's rows would have their names in upper case. */
     @Test
     void theDatabaseAnswersAFilteredQueryOfItsCatalog() throws SQLException {
