@@ -86,6 +86,11 @@ sealed interface Dialect permits PostgresDialect, MySqlDialect, SqliteDialect {
         return keyDigits(key, one) + "\n      <> " + keyDigits(key, other);
     }
 
+    /** A column of the row OLD or NEW, as a subquery in FROM may select it. */
+    default String selectable(Field column, String value) {
+        return value;
+    }
+
     /** The condition for two values that differ under their collation. NULL equals NULL. */
     String differ(String one, String other);
 

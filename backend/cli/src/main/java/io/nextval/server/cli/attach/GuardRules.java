@@ -243,13 +243,17 @@ record GuardRules(TargetTable target, boolean fillsKeys) {
         }
         String columns =
                 target.catalog().mentioned(sql).stream()
-                        .map(each -> target.dialect().quoted(each.name()))
-                        .map(name -> valueOf(row, name) + " AS " + name)
+                        .map(each -> selected(row, each))
                         .collect(Collectors.joining(", "));
         return columns.isEmpty()
                 ? '(' + sql + ')'
                 : "(SELECT %s\n        FROM (SELECT %s) AS %s)"
                         .formatted(sql, columns, target.alias());
+    }
+
+    private String selected(String row, Field column) {
+        String name = target.dialect().quoted(column.name());
+        return target.dialect().selectable(column, valueOf(row, name)) + " AS " + name;
     }
 
     /** Returns null for an expression and for a generated column, which cannot be assigned. */

@@ -87,6 +87,17 @@ record MySqlDialect(boolean isMariaDb) implements Dialect {
                 : "LOWER(REPLACE(TRIM(CAST(" + value + " AS CHAR)), '-', ''))";
     }
 
+    /**
+     * MariaDB copies a selected column's default into the subquery's table. For a trigger's row, it
+     * reads the wrong memory, and crashes if the type is one of the TEXT or BLOB family. An
+     * expression has no default.
+     */
+    @Override
+    public String selectable(Field column, String value) {
+        String family = "(?s)\\w*(text|blob|json|geometry|point|linestring|polygon).*";
+        return isMariaDb && column.type().matches(family) ? "COALESCE(" + value + ')' : value;
+    }
+
     @Override
     public String differ(String one, String other) {
         return "NOT (" + one + " <=> " + other + ")";

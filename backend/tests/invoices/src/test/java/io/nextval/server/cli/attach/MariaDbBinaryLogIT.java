@@ -16,6 +16,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -64,6 +66,20 @@ final class MariaDbBinaryLogIT extends AttachFixture {
         } finally {
             site.execute("SET GLOBAL read_only = OFF", "RESET SLAVE ALL");
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"text", "blob", "longtext"})
+    void aConditionOnALongColumnDoesNotCrashTheServer(String type) throws Exception {
+        Site site = site("kind_" + type, "code varchar(40) NOT NULL DEFAULT '', kind " + type);
+        site.apply(YEARLY, WHEN, "--where=kind = 'sale'", "--placeholder=''", "--strict-guard");
+        site.execute(
+                "INSERT INTO invoice (id, tenant, status, issued_on, kind) VALUES (1, 'acme', 'open', '2026-01-02', 'sale'), (2, 'acme', 'open', '2026-01-02', 'refund'), (3, 'acme', 'open', '2026-01-02', NULL)");
+        site.number();
+        site.execute("UPDATE invoice SET status = 'paid'");
+        assertThat(site.codes()).containsExactly("INV-2026-1", "", "");
+        assertRefused(site, "UPDATE invoice SET kind = 'refund'", "keeps its sequence");
+        site.audit(0);
     }
 
     @Test
