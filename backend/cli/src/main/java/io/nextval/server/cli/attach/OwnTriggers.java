@@ -71,30 +71,14 @@ final class OwnTriggers {
     }
 
     /**
-     * Lets the triggers count as current that release 0.6.0 or 0.7.0 has created in PostgreSQL for
-     * this sequence and these columns. Only they have their mark on the line of its declaration.
+     * Lets the triggers count as current that release 0.6.0 or 0.7.0 has created for this
+     * description.
      *
      * @return whether the table has such triggers
      */
     boolean keepEarlier() {
-        kept = all.stream().filter(this::isEarlier).toList();
+        kept = all.stream().filter(new EarlierTriggers(rules)::includes).toList();
         return !kept.isEmpty();
-    }
-
-    private boolean isEarlier(Trigger trigger) {
-        Role role = trigger.role();
-        String source = trigger.source();
-        return role != null
-                && role != Role.TAKEOVER
-                && trigger.isEnabled()
-                && source.contains("text := '" + target.newGuard().mark(role) + ',')
-                && (role != Role.GUARD
-                        || (names(source, target.columns().series())
-                                && names(source, target.columns().date())));
-    }
-
-    private static boolean names(String source, @Nullable String sql) {
-        return sql == null || source.contains(sql);
     }
 
     /** Whether the present guard has the description's condition for its rows. */
@@ -150,7 +134,7 @@ final class OwnTriggers {
             return drop(own(Role.UNIQUE), "An index keeps the numbers unique.");
         }
         Source source = (name, mark) -> mySql.uniqueCheck(rules, index, name, mark);
-        return isWanted
+        return isWanted || kept.stream().anyMatch(each -> each.role() == Role.UNIQUE)
                 ? plan(Role.UNIQUE, "Two documents cannot have the same number.", source)
                 : omit(Role.UNIQUE, "The strict guard keeps the numbers unique.", source);
     }

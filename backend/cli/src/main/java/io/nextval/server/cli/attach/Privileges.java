@@ -28,6 +28,10 @@ final class Privileges {
             CASE WHEN has_schema_privilege(relnamespace, 'CREATE') THEN 'CREATE' END, \
             CASE WHEN has_table_privilege(oid, 'TRIGGER') THEN 'TRIGGER' END, \
             CASE WHEN has_any_column_privilege(oid, 'UPDATE') THEN 'UPDATE' END]) FROM pg_class WHERE oid = to_regclass(%s)""";
+    private static final String FOREIGN_FUNCTION =
+            """
+            EXISTS (SELECT FROM pg_trigger t JOIN pg_proc p ON p.oid = t.tgfoid WHERE t.tgrelid = to_regclass(%s) \
+            AND strpos(p.prosrc, 'nextval_mark') > 0 AND NOT pg_has_role(p.proowner, 'USAGE'))""";
     private static final Pattern GRANT =
             Pattern.compile(
                     "(GRANT|REVOKE) (.+?) ON %1$s\\.%1$s (?:TO|FROM) "
@@ -90,9 +94,23 @@ final class Privileges {
         return target.dialect() instanceof PostgresDialect || has("TRIGGER");
     }
 
-    /** In PostgreSQL, only the table's owner may. */
-    boolean allowAlter() {
-        return has("ALTER");
+    /**
+     * Whether the command would fail if it had to replace the table's triggers. In PostgreSQL, the
+     * user must own the table and the triggers' functions.
+     */
+    boolean preventNewTriggers(boolean applies) throws SQLException {
+        if (!(target.dialect() instanceof PostgresDialect postgres)) {
+            return logRefusesTriggers();
+        }
+        String foreign = FOREIGN_FUNCTION.formatted(postgres.literal(target.table()));
+        return applies && (!has("ALTER") || !has("CREATE") || session.holds(foreign));
+    }
+
+    private boolean logRefusesTriggers() throws SQLException {
+        return target.dialect() instanceof MySqlDialect
+                && has("TRIGGER")
+                && Collections.disjoint(held, List.of("SUPER", "SET_USER_ID", "SET_ANY_DEFINER"))
+                && session.holds("@@log_bin AND NOT @@log_bin_trust_function_creators");
     }
 
     private boolean has(String privilege) {
@@ -106,11 +124,7 @@ final class Privileges {
     void check(List<Step> steps, boolean applies, Findings findings) throws SQLException {
         Set<String> lacking = new TreeSet<>();
         steps.forEach(step -> step.statements().forEach(sql -> lacking.addAll(neededFor(sql))));
-        if (target.dialect() instanceof MySqlDialect
-                && lacking.contains("TRIGGER")
-                && has("TRIGGER")
-                && Collections.disjoint(held, List.of("SUPER", "SET_USER_ID", "SET_ANY_DEFINER"))
-                && session.holds("@@log_bin AND NOT @@log_bin_trust_function_creators")) {
+        if (lacking.contains("TRIGGER") && logRefusesTriggers()) {
             findings.harms.add(
                     "the server has a binary log, and so refuses this user's triggers. Set log_bin_trust_function_creators = 1 on the server, or connect as a user with SUPER");
         }

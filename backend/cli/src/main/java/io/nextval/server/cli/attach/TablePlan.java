@@ -88,7 +88,7 @@ final class TablePlan {
     }
 
     /** A table that was numbered before it had a record gets one only with the strict guard. */
-    private Migration.Aim aim(RowCounts now) {
+    private Migration.Aim aim(RowCounts now) throws SQLException {
         TakeoverRecord record = now.record();
         if (isTakenOver && target.takeover() != null) {
             record = target.takeover();
@@ -96,7 +96,7 @@ final class TablePlan {
             record = null;
         }
         Numbering numbering = sequence.definition().numbering();
-        boolean keepsEarlier = request.applies() && !privileges.allowAlter();
+        boolean keepsEarlier = privileges.preventNewTriggers(request.applies());
         return new Migration.Aim(
                 numbering, isInferred, request.notifies(), isStrict, keepsEarlier, record);
     }

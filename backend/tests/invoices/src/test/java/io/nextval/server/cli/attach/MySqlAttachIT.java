@@ -9,8 +9,10 @@ import io.nextval.server.mysql.MySqlServers;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.DriverManager;
 
 /**
  * {@code nextval attach} on the MySQL server in the system property {@code nextval.mysqld}. It has
@@ -72,6 +74,36 @@ final class MySqlAttachIT extends AbstractMySqlAttachIT {
         }
         site.apply(YEARLY);
         site.audit(0);
+    }
+
+    @Test
+    void aUserWithoutSuperKeepsTheTriggersOfAnEarlierRelease() throws Exception {
+        Site site = site("earlier", "code varchar(40), kind text");
+        URL jar =
+                DriverManager.getDriver(site.database())
+                        .getClass()
+                        .getProtectionDomain()
+                        .getCodeSource()
+                        .getLocation();
+        site.applyWithRelease(
+                site.invoice(
+                        YEARLY,
+                        WHEN,
+                        "--where=kind = 'sale'",
+                        "--strict-guard",
+                        "--driver-jar=" + Path.of(jar.toURI())));
+        site.execute(
+                "SET GLOBAL log_bin_trust_function_creators = 0",
+                "CREATE USER earlier",
+                "GRANT ALL ON earlier.* TO earlier");
+        String described = Files.readString(site.file()).replace("user=root", "user=earlier");
+        Files.writeString(site.file(), described);
+        site.run(0, "attach", site.option());
+        assertThat(site.run(0, "attach", site.option(), "--apply"))
+                .contains("this user may not replace them");
+        Files.writeString(site.file(), described.replace("'sale'", "'refund'"));
+        assertThat(site.run(1, "attach", site.option(), "--apply"))
+                .contains("refuses this user's triggers");
     }
 
     @Test

@@ -27,6 +27,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** {@code nextval attach} beside what PostgreSQL's users add to their tables. */
 @SuppressWarnings("NullAway.Init")
@@ -318,6 +319,40 @@ final class PostgresHarmIT extends AttachFixture {
                 "backend/tests/invoices/src/test/resources/released/" + name);
     }
 
+    @Test
+    void triggersOfAnEarlierReleaseCountOnlyForTheirOwnDescription() throws Exception {
+        Site site = site("earlier", "code varchar(40), kind text, issued date, ten text");
+        site.applyWithRelease(
+                Stream.of(site.invoice(YEARLY, WHEN, "--where=kind = 'sale'", "--notify"))
+                        .map(each -> each.replace("=tenant", "=lower(tenant)"))
+                        .toArray(String[]::new));
+        site.execute("CREATE USER earlier", "GRANT SELECT, UPDATE ON invoice TO earlier");
+        String described = Files.readString(site.file()).replace("user=postgres", "user=earlier");
+
+        Files.writeString(site.file(), described);
+        assertThat(site.run(0, "attach", site.option(), "--apply", "--notify"))
+                .contains("this user may not replace them");
+        for (List<String> change :
+                List.of(
+                        List.of("lower(tenant)", "tenant"),
+                        List.of("lower(tenant)", "ten"),
+                        List.of("issued_on", "issued"),
+                        List.of("'sale'", "'refund'"),
+                        List.of("'draft'", "'open'"))) {
+            Files.writeString(site.file(), described.replace(change.get(0), change.get(1)));
+            assertThat(site.run(1, "attach", site.option(), "--apply", "--notify"))
+                    .as("%s", change)
+                    .contains("BEFORE INSERT OR UPDATE", "may not run the migration");
+        }
+
+        // The triggers' functions still belong to the user who has created them.
+        Files.writeString(site.file(), described);
+        site.execute(
+                "ALTER TABLE invoice OWNER TO earlier", "GRANT CREATE ON SCHEMA public TO earlier");
+        assertThat(site.run(0, "attach", site.option(), "--apply", "--notify"))
+                .contains("this user may not replace them");
+    }
+
     /** The commits are those of 0.6.0 and 0.7.0. */
     @ParameterizedTest
     @ValueSource(strings = {"e0babcdf", "a8b38a0b"})
@@ -363,10 +398,7 @@ final class PostgresHarmIT extends AttachFixture {
         Files.writeString(
                 ofUser, Files.readString(site.file()).replace("user = postgres", "user = " + user));
         assertThat(site.run(0, "attach", "--table-file=" + ofUser, "--apply"))
-                .contains("only the table's owner may replace them");
-        Files.writeString(ofUser, Files.readString(ofUser).replace("= tenant", "= lower(tenant)"));
-        assertThat(site.run(1, "attach", "--table-file=" + ofUser, "--apply"))
-                .contains("nextval guard: sequence", "may not run the migration");
+                .contains("this user may not replace them");
 
         site.run(0, "attach", site.option(), "--apply", "--strict-guard");
         assertRefused(site, "ALTER TABLE invoice DROP nextval_key", "depend");

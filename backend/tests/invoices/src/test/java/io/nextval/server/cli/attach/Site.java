@@ -1,15 +1,19 @@
 package io.nextval.server.cli.attach;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.nextval.server.cli.Launcher;
 import io.nextval.server.cli.terminal.Streams;
+import io.nextval.testkit.Distribution;
 import io.nextval.testkit.Sql;
 
 import java.io.BufferedReader;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Reader;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -17,6 +21,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** An empty database, and the cluster with a schema of the same name. */
@@ -46,6 +51,23 @@ record Site(String name, String database, String cluster, Path directory) {
         List<String> options = new ArrayList<>(List.of("--apply", "--write-table-file=" + file()));
         options.addAll(List.of(more));
         return run(0, "attach", invoice(options.toArray(String[]::new)));
+    }
+
+    /** Attaches a table with the command of release 0.7.0, and writes its table file. */
+    void applyWithRelease(String... options) throws IOException, InterruptedException {
+        Optional<Path> release =
+                Distribution.releases().stream()
+                        .map(Distribution::directory)
+                        .filter(each -> each.endsWith("nextval-0.7.0"))
+                        .findFirst();
+        assumeTrue(release.isPresent(), "no released version in -Dnextval.released");
+        List<String> command = new ArrayList<>();
+        command.add(release.get().resolve("bin/nextval").toString());
+        command.addAll(List.of("attach", cluster, "--apply", "--write-table-file=" + file()));
+        command.addAll(List.of(options));
+        Process attach = new ProcessBuilder(command).redirectErrorStream(true).start();
+        String output = new String(attach.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(attach.waitFor()).as(output).isZero();
     }
 
     /** Numbers the due rows of the table file, and expects that its checks warn of nothing. */

@@ -1,0 +1,78 @@
+package io.nextval.server.cli.attach;
+
+import io.nextval.numbering.sql.catalog.Guard.Role;
+import io.nextval.numbering.sql.database.JdbcColumns;
+import io.nextval.server.cli.attach.Dialect.Trigger;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.stream.Stream;
+
+/**
+ * Recognizes the triggers that release 0.6.0 or 0.7.0 has created for a description, except in
+ * SQLite. Their versions are digests of a text that this release no longer writes, so it compares
+ * the parts that depend on the description. Immutable.
+ */
+record EarlierTriggers(GuardRules rules) {
+    private static final String NEXT_RULE = "END IF; IF ";
+
+    boolean includes(Trigger trigger) {
+        Role role = trigger.role();
+        if (role == null || !trigger.isEnabled()) {
+            return false;
+        }
+        TargetTable target = rules.target();
+        String source = normalized(trigger.source());
+        // Only those releases put the mark on the line of its declaration.
+        String mark = target.newGuard().mark(role) + ',';
+        if (!trigger.source().contains("text := '" + mark)
+                && !trigger.source().contains("TEXT DEFAULT '" + mark)) {
+            return false;
+        }
+        // MySQL's guard has a second trigger, which only fills the key of a new row.
+        return switch (role) {
+            case GUARD -> source.startsWith("BEFORE INSERT ;") || isGuard(source);
+            case NOTIFIER -> hasDueCondition(source);
+            case STRICT, UNIQUE -> true; // the guard covers everything that they depend on
+            case TAKEOVER -> false;
+        };
+    }
+
+    private boolean isGuard(String source) {
+        JdbcColumns columns = rules.target().columns();
+        String series = columns.series();
+        String date = columns.date();
+        String scope = rules.target().hasScope() ? rules.holds("NEW", columns.where()) + ')' : null;
+        boolean restoresDate = source.contains("IF NEW." + date + " IS NULL AND OLD.");
+        return hasRule(source, "series", series == null ? null : rules.valueOf("NEW", series))
+                && hasRule(source, "date", date == null ? null : rules.valueOf("NEW", date))
+                && hasRule(source, "sequence", scope)
+                && source.contains(normalized(" AND NOT " + rules.lacksNumber("OLD")))
+                && (!restoresDate || hasDueCondition(source));
+    }
+
+    private boolean hasDueCondition(String source) {
+        return source.contains(normalized(rules.holds("OLD", rules.target().isFinal())));
+    }
+
+    /**
+     * Whether the rule "a numbered row keeps its {@code what}" begins with this operand.
+     *
+     * @param operand null if the guard must have no such rule
+     */
+    private static boolean hasRule(String source, String what, @Nullable String operand) {
+        int message = source.indexOf("'Nextval guard: a numbered row keeps its " + what + '.');
+        if (message < 0 || operand == null) {
+            return message < 0 && operand == null;
+        }
+        int start = source.lastIndexOf(NEXT_RULE, message) + NEXT_RULE.length();
+        return Stream.of("", "(", "NOT (")
+                .anyMatch(opening -> source.startsWith(opening + normalized(operand) + ' ', start));
+    }
+
+    /** Removes line breaks, and the alias of a subquery, which is the table's name at the time. */
+    private static String normalized(String sql) {
+        return sql.replaceAll("\\s+", " ")
+                .replaceAll("\\) AS (\"([^\"]|\"\")*\"|`([^`]|``)*`)\\)", "))");
+    }
+}
