@@ -1,6 +1,7 @@
 package io.nextval.server.cli.attach;
 
 import io.nextval.numbering.sql.catalog.Guard.Role;
+import io.nextval.numbering.sql.catalog.TableCatalog.Field;
 import io.nextval.numbering.sql.database.JdbcColumns;
 import io.nextval.server.cli.attach.Dialect.Trigger;
 
@@ -18,7 +19,7 @@ record EarlierTriggers(GuardRules rules) {
 
     boolean includes(Trigger trigger) {
         Role role = trigger.role();
-        if (role == null || !trigger.isEnabled()) {
+        if (role == null || !trigger.isEnabled() || canCrashTheServer(trigger)) {
             return false;
         }
         TargetTable target = rules.target();
@@ -36,6 +37,19 @@ record EarlierTriggers(GuardRules rules) {
             case STRICT, UNIQUE -> true; // the guard covers everything that they depend on
             case TAKEOVER -> false;
         };
+    }
+
+    /** See {@link MySqlDialect#selectable}. */
+    private boolean canCrashTheServer(Trigger trigger) {
+        Dialect dialect = rules.target().dialect();
+        for (Field column : rules.target().catalog().fields()) {
+            String name = dialect.quoted(column.name());
+            if (!dialect.selectable(column, name).equals(name)
+                    && trigger.source().contains('.' + name + " AS " + name)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private boolean isGuard(String source) {

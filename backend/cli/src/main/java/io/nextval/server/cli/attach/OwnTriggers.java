@@ -72,12 +72,14 @@ final class OwnTriggers {
 
     /**
      * Lets the triggers count as current that release 0.6.0 or 0.7.0 has created for this
-     * description.
+     * description. It keeps all or none, because only the guard shows the whole description.
      *
      * @return whether the table has such triggers
      */
     boolean keepEarlier() {
-        kept = all.stream().filter(new EarlierTriggers(rules)::includes).toList();
+        List<Trigger> own =
+                all.stream().filter(each -> isOwn(each) && each.role() != Role.TAKEOVER).toList();
+        kept = own.stream().allMatch(new EarlierTriggers(rules)::includes) ? own : List.of();
         return !kept.isEmpty();
     }
 

@@ -103,7 +103,8 @@ final class MySqlAttachIT extends AbstractMySqlAttachIT {
                 .contains("this user may not replace them");
         Files.writeString(site.file(), described.replace("'sale'", "'refund'"));
         assertThat(site.run(1, "attach", site.option(), "--apply"))
-                .contains("refuses this user's triggers");
+                .contains("refuses this user's triggers", "AFTER UPDATE")
+                .doesNotContain("stay as they are");
     }
 
     @Test
