@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
 /** A leader and one follower are a healthy quorum, whatever has happened to the appender. */
@@ -76,13 +77,20 @@ final class FailedAppenderTest {
                                 throw new AssertionError("in the appender");
                             }
                         });
-        leader.writeTo(20); // n3 falls behind, so its appender considers a snapshot
-        await("the failure").untilTrue(failed);
+        // The appender considers a snapshot once it has entries that it may not send yet. How many
+        // fit into the requests that n3 leaves unanswered depends on timing.
+        AtomicLong last = new AtomicLong();
+        await("the failure")
+                .until(
+                        () -> {
+                            leader.writeTo(last.addAndGet(20));
+                            return failed.get();
+                        });
         n3.confirmAll().hangUp();
         n2.close();
 
-        leader.writeTo(21);
-        leader.awaitCommitted(21);
+        leader.writeTo(last.get() + 1);
+        leader.awaitCommitted(last.get() + 1);
         n3.keepVote();
         n3.enterTerm(1_000);
         await("the leader steps down").until(() -> !leader.leads());
