@@ -119,15 +119,10 @@ final class Pods implements AutoCloseable {
     /** A pod whose claim is missing or being deleted has to wait. */
     private void make(Manifest wanted) throws IOException, InterruptedException {
         Map<String, Object> mounts = mounts(wanted);
-        if (mounts == null) {
+        if (mounts == null || !bind(wanted)) {
             return;
         }
         String name = wanted.text("metadata.name");
-        api.call(
-                "POST",
-                path(wanted) + "/binding",
-                "{'metadata': {'name': '%s'}, 'target': {'kind': 'Node', 'name': 'here'}}"
-                        .formatted(name));
         made++;
         // Binding adds the labels of the machine's topology.
         Manifest bound = api.get(path(wanted));
@@ -135,6 +130,26 @@ final class Pods implements AutoCloseable {
                 wanted.text("metadata.uid"),
                 new Pod(bound, name, "127.0.2." + made, mounts, environment(), directory));
         publishNames();
+    }
+
+    /** Returns false if the pod was deleted meanwhile; another one may have its name by now. */
+    private boolean bind(Manifest wanted) throws IOException, InterruptedException {
+        String uid = wanted.text("metadata.uid");
+        try {
+            api.call(
+                    "POST",
+                    path(wanted) + "/binding",
+                    "{'metadata': {'name': '%s', 'uid': '%s'}, 'target': {'kind': 'Node', 'name': 'here'}}"
+                            .formatted(wanted.text("metadata.name"), uid));
+            return true;
+        } catch (IOException e) {
+            if (api.get("/pods").list("items").stream()
+                    .anyMatch(
+                            each -> each.text("metadata.uid").equals(uid) && !each.has(DELETED))) {
+                throw e;
+            }
+            return false;
+        }
     }
 
     /** Starts the pod of a job, which writes to {@code job.log}. */
