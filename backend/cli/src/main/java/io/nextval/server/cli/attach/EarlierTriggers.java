@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 record EarlierTriggers(GuardRules rules) {
     private static final String NEXT_RULE = "END IF; IF ";
 
+    /** Whether the trigger fits. That of the role UNIQUE does so only if the guard fits too. */
     boolean includes(Trigger trigger) {
         Role role = trigger.role();
         if (role == null || !trigger.isEnabled() || canCrashTheServer(trigger)) {
@@ -33,8 +34,9 @@ record EarlierTriggers(GuardRules rules) {
         // MySQL's guard has a second trigger, which only fills the key of a new row.
         return switch (role) {
             case GUARD -> source.startsWith("BEFORE INSERT ;") || isGuard(source);
-            case NOTIFIER -> hasDueCondition(source);
-            case STRICT, UNIQUE -> true; // the guard covers everything that they depend on
+            case NOTIFIER -> isNotifier(source);
+            case STRICT -> isStrictGuard(source);
+            case UNIQUE -> true;
             case TAKEOVER -> false;
         };
     }
@@ -63,6 +65,23 @@ record EarlierTriggers(GuardRules rules) {
                 && hasRule(source, "sequence", scope)
                 && source.contains(normalized(" AND NOT " + rules.lacksNumber("OLD")))
                 && (!restoresDate || hasDueCondition(source));
+    }
+
+    private boolean isNotifier(String source) {
+        String id = rules.valueOf("NEW", rules.target().columns().id());
+        return hasDueCondition(source)
+                && source.contains(normalized("IF " + rules.lacksNumber("NEW") + " AND "))
+                && source.contains(normalized("':' || " + id + ')'));
+    }
+
+    private boolean isStrictGuard(String source) {
+        TargetTable target = rules.target();
+        String scope =
+                target.hasScope() ? " AND " + rules.holds("NEW", target.columns().where()) : "";
+        String isNumbered = normalized("NOT " + rules.lacksNumber("NEW") + scope);
+        // The condition ends in PostgreSQL's trigger, or in MySQL's for UPDATE or INSERT.
+        return Stream.of(" AND (TG_OP ", " AND NOT (", " THEN ")
+                .anyMatch(end -> source.contains(isNumbered + end));
     }
 
     private boolean hasDueCondition(String source) {

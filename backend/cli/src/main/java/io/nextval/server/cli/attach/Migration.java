@@ -69,7 +69,7 @@ final class Migration {
         OwnTriggers triggers = new OwnTriggers(target, names, aim.hasInferredKeys);
         if (aim.keepsEarlier && triggers.keepEarlier()) {
             findings.notes.add(
-                    "the triggers are those of release 0.6.0 or 0.7.0, and stay as they are, because this user may not replace them");
+                    "the triggers of release 0.6.0 or 0.7.0 that fit the description stay as they are, because this user may not replace them");
         }
         List<Guard> others = triggers.others();
         boolean sharesKey = others.stream().anyMatch(guard -> guard.hasKey(target.keySql()));

@@ -14,6 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -72,14 +73,19 @@ final class OwnTriggers {
 
     /**
      * Lets the triggers count as current that release 0.6.0 or 0.7.0 has created for this
-     * description. It keeps all or none, because only the guard shows the whole description.
+     * description.
      *
      * @return whether the table has such triggers
      */
     boolean keepEarlier() {
-        List<Trigger> own =
-                all.stream().filter(each -> isOwn(each) && each.role() != Role.TAKEOVER).toList();
-        kept = own.stream().allMatch(new EarlierTriggers(rules)::includes) ? own : List.of();
+        EarlierTriggers earlier = new EarlierTriggers(rules);
+        Predicate<Role> fits = role -> has(role) && own(role).stream().allMatch(earlier::includes);
+        kept =
+                Stream.of(Role.values())
+                        .filter(fits)
+                        .filter(role -> role != Role.UNIQUE || fits.test(Role.GUARD))
+                        .flatMap(role -> own(role).stream())
+                        .toList();
         return !kept.isEmpty();
     }
 

@@ -17,8 +17,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -36,7 +38,15 @@ final class MariaDbBinaryLogIT extends AttachFixture {
 
     @Override
     AutoCloseable startServer(Path in) throws Exception {
-        return MySqlServers.mariaDb(port, "--log-bin=binlog", "--server-id=1")::stop;
+        DB server = MySqlServers.mariaDb(port, "--log-bin=binlog", "--server-id=1");
+        // The server starts with --skip-grant-tables, which FLUSH PRIVILEGES ends.
+        try (Connection root =
+                        DriverManager.getConnection(MySqlServers.mariaDbUrl(port, "", "root"));
+                Statement statement = root.createStatement()) {
+            statement.execute("FLUSH PRIVILEGES");
+            statement.execute("ALTER USER root@localhost IDENTIFIED BY ''");
+        }
+        return server::stop;
     }
 
     @Override
@@ -80,6 +90,32 @@ final class MariaDbBinaryLogIT extends AttachFixture {
         assertThat(site.codes()).containsExactly("INV-2026-1", "", "");
         assertRefused(site, "UPDATE invoice SET kind = 'refund'", "keeps its sequence");
         site.audit(0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "varchar(9), 0, this user may not replace them",
+        "text, 1, refuses this user's triggers"
+    })
+    void aUserWithoutSuperKeepsEarlierTriggersUnlessTheyCanCrashTheServer(
+            String type, int exitCode, String message) throws Exception {
+        String name = "earlier_" + exitCode;
+        Site site = site(name, "code varchar(40) NOT NULL DEFAULT '', kind varchar(9)");
+        site.applyWithRelease(
+                site.invoice(
+                        YEARLY,
+                        WHEN,
+                        "--where=kind = 'sale'",
+                        "--placeholder=''",
+                        "--strict-guard"));
+        // The type changes only now, because that release's own trial would crash the server.
+        site.execute(
+                "ALTER TABLE invoice MODIFY kind " + type,
+                "CREATE USER %s@localhost".formatted(name),
+                "GRANT ALL ON %1$s.* TO %1$s@localhost".formatted(name));
+        Files.writeString(
+                site.file(), Files.readString(site.file()).replace("user=root", "user=" + name));
+        assertThat(site.run(exitCode, "attach", site.option(), "--apply")).contains(message);
     }
 
     @Test

@@ -9,10 +9,8 @@ import io.nextval.server.mysql.MySqlServers;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.DriverManager;
 
 /**
  * {@code nextval attach} on the MySQL server in the system property {@code nextval.mysqld}. It has
@@ -79,19 +77,8 @@ final class MySqlAttachIT extends AbstractMySqlAttachIT {
     @Test
     void aUserWithoutSuperKeepsTheTriggersOfAnEarlierRelease() throws Exception {
         Site site = site("earlier", "code varchar(40), kind text");
-        URL jar =
-                DriverManager.getDriver(site.database())
-                        .getClass()
-                        .getProtectionDomain()
-                        .getCodeSource()
-                        .getLocation();
         site.applyWithRelease(
-                site.invoice(
-                        YEARLY,
-                        WHEN,
-                        "--where=kind = 'sale'",
-                        "--strict-guard",
-                        "--driver-jar=" + Path.of(jar.toURI())));
+                site.invoice(YEARLY, WHEN, "--where=kind = 'sale'", "--strict-guard"));
         site.execute(
                 "SET GLOBAL log_bin_trust_function_creators = 0",
                 "CREATE USER earlier",

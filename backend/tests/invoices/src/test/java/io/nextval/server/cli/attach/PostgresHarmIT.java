@@ -344,6 +344,9 @@ final class PostgresHarmIT extends AttachFixture {
                     .as("%s", change)
                     .contains("BEFORE INSERT OR UPDATE", "may not run the migration");
         }
+        Files.writeString(site.file(), described + "placeholder = 'DRAFT'\n");
+        assertThat(site.run(1, "attach", site.option(), "--apply", "--notify"))
+                .contains("pg_notify");
 
         // The triggers' functions still belong to the user who has created them.
         Files.writeString(site.file(), described);
@@ -351,6 +354,40 @@ final class PostgresHarmIT extends AttachFixture {
                 "ALTER TABLE invoice OWNER TO earlier", "GRANT CREATE ON SCHEMA public TO earlier");
         assertThat(site.run(0, "attach", site.option(), "--apply", "--notify"))
                 .contains("this user may not replace them");
+        for (int run = 0; run < 2; run++) {
+            site.run(0, "attach", site.option(), "--apply", "--notify", "--strict-guard");
+        }
+    }
+
+    @Test
+    void anEarlierStrictGuardCountsOnlyForItsOwnRows() throws Exception {
+        Site site = site("mixed", "code varchar(40), kind text");
+        site.applyWithRelease(
+                site.invoice(YEARLY, WHEN, "--where=kind = 'sale'", "--strict-guard"));
+        site.execute("CREATE USER mixed", "GRANT SELECT, UPDATE ON invoice TO mixed");
+        String described = Files.readString(site.file());
+
+        assertThat(applyAfterTheOwnersMigration(site, described, 0))
+                .contains("The table lacks nothing", "this user may not replace them");
+        for (String other :
+                List.of(
+                        described.replace("'sale'", "'refund'"),
+                        described.replaceAll("(?m)^where .*$", ""))) {
+            assertThat(applyAfterTheOwnersMigration(site, other, 1))
+                    .contains("The table lacks nothing", "AFTER INSERT OR UPDATE")
+                    .doesNotContain("this user may not replace them");
+        }
+    }
+
+    /** The owner's migration replaces the guard, and leaves the strict guard to --apply. */
+    private static String applyAfterTheOwnersMigration(Site site, String described, int exitCode)
+            throws Exception {
+        Path migration = site.directory().resolve(site.name() + ".sql");
+        Files.writeString(site.file(), described);
+        site.run(0, "attach", site.option(), "--migration-file=" + migration);
+        site.runScript(Files.readString(migration));
+        Files.writeString(site.file(), described.replace("user=postgres", "user=" + site.name()));
+        return site.run(exitCode, "attach", site.option(), "--apply");
     }
 
     /** The commits are those of 0.6.0 and 0.7.0. */

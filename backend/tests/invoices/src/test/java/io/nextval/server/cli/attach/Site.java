@@ -9,10 +9,10 @@ import io.nextval.testkit.Distribution;
 import io.nextval.testkit.Sql;
 
 import java.io.BufferedReader;
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Reader;
 import java.io.StringWriter;
+import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -54,7 +54,7 @@ record Site(String name, String database, String cluster, Path directory) {
     }
 
     /** Attaches a table with the command of release 0.7.0, and writes its table file. */
-    void applyWithRelease(String... options) throws IOException, InterruptedException {
+    void applyWithRelease(String... options) throws Exception {
         Optional<Path> release =
                 Distribution.releases().stream()
                         .map(Distribution::directory)
@@ -65,6 +65,11 @@ record Site(String name, String database, String cluster, Path directory) {
         command.add(release.get().resolve("bin/nextval").toString());
         command.addAll(List.of("attach", cluster, "--apply", "--write-table-file=" + file()));
         command.addAll(List.of(options));
+        if (!database.startsWith("jdbc:postgresql:")) {
+            Class<?> driver = DriverManager.getDriver(database).getClass();
+            URL jar = driver.getProtectionDomain().getCodeSource().getLocation();
+            command.add("--driver-jar=" + Path.of(jar.toURI()));
+        }
         Process attach = new ProcessBuilder(command).redirectErrorStream(true).start();
         String output = new String(attach.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(attach.waitFor()).as(output).isZero();
