@@ -1,7 +1,6 @@
 package io.nextval.server.cli.attach;
 
 import io.nextval.numbering.sql.catalog.Guard.Role;
-import io.nextval.numbering.sql.catalog.TableCatalog.Field;
 import io.nextval.numbering.sql.database.JdbcColumns;
 import io.nextval.server.cli.attach.Dialect.Trigger;
 
@@ -17,10 +16,15 @@ import java.util.stream.Stream;
 record EarlierTriggers(GuardRules rules) {
     private static final String NEXT_RULE = "END IF; IF ";
 
-    /** Whether the trigger fits. That of the role UNIQUE does so only if the guard fits too. */
-    boolean includes(Trigger trigger) {
+    /**
+     * Whether the trigger fits the description. One that can crash MariaDB never does, because it
+     * lacks the text of {@link MySqlDialect#selectable}.
+     *
+     * @param index what a uniqueness trigger must stand in for; null if the table needs none
+     */
+    boolean includes(Trigger trigger, @Nullable IndexDefinition index) {
         Role role = trigger.role();
-        if (role == null || !trigger.isEnabled() || canCrashTheServer(trigger)) {
+        if (role == null || !trigger.isEnabled()) {
             return false;
         }
         TargetTable target = rules.target();
@@ -36,22 +40,9 @@ record EarlierTriggers(GuardRules rules) {
             case GUARD -> source.startsWith("BEFORE INSERT ;") || isGuard(source);
             case NOTIFIER -> isNotifier(source);
             case STRICT -> isStrictGuard(source);
-            case UNIQUE -> true;
+            case UNIQUE -> index != null && isUniqueCheck(source, index);
             case TAKEOVER -> false;
         };
-    }
-
-    /** See {@link MySqlDialect#selectable}. */
-    private boolean canCrashTheServer(Trigger trigger) {
-        Dialect dialect = rules.target().dialect();
-        for (Field column : rules.target().catalog().fields()) {
-            String name = dialect.quoted(column.name());
-            if (!dialect.selectable(column, name).equals(name)
-                    && trigger.source().contains('.' + name + " AS " + name)) {
-                return true;
-            }
-        }
-        return false;
     }
 
     private boolean isGuard(String source) {
@@ -82,6 +73,12 @@ record EarlierTriggers(GuardRules rules) {
         // The condition ends in PostgreSQL's trigger, or in MySQL's for UPDATE or INSERT.
         return Stream.of(" AND (TG_OP ", " AND NOT (", " THEN ")
                 .anyMatch(end -> source.contains(isNumbered + end));
+    }
+
+    private boolean isUniqueCheck(String source, IndexDefinition index) {
+        return rules.target().dialect() instanceof MySqlDialect mySql
+                && source.contains(
+                        normalized("IF " + rules.valueOf("NEW", mySql.uniqueValue(index)) + ' '));
     }
 
     private boolean hasDueCondition(String source) {

@@ -67,9 +67,8 @@ final class Migration {
     private void plan(Aim aim, Request.Accepted accepted, Findings findings) throws SQLException {
         NameAllocator names = new NameAllocator(target);
         OwnTriggers triggers = new OwnTriggers(target, names, aim.hasInferredKeys);
-        if (aim.keepsEarlier && triggers.keepEarlier()) {
-            findings.notes.add(
-                    "the triggers of release 0.6.0 or 0.7.0 that fit the description stay as they are, because this user may not replace them");
+        if (aim.keepsEarlier) {
+            triggers.keepEarlier();
         }
         List<Guard> others = triggers.others();
         boolean sharesKey = others.stream().anyMatch(guard -> guard.hasKey(target.keySql()));
@@ -99,6 +98,10 @@ final class Migration {
                         .add(
                                 "with binlog_format = MIXED, the trigger that keeps the numbers unique locks other invoices, and can deadlock with the application. Add --strict-guard, which needs no such trigger, or set binlog_format to ROW");
             }
+        }
+        if (triggers.hasKeptEarlier()) {
+            findings.notes.add(
+                    "the triggers of release 0.6.0 or 0.7.0 that fit the description stay as they are, because this user may not replace them");
         }
         record.addAll(triggers.takeover(aim.takeover));
         briefWayBack.addAll(0, triggers.wayBack());

@@ -222,9 +222,7 @@ record MySqlDialect(boolean isMariaDb) implements Dialect {
     Creation uniqueCheck(GuardRules rules, IndexDefinition index, String name, String mark) {
         TargetTable target = rules.target();
         String number = target.columns().number();
-        String compared =
-                "CASE WHEN %s THEN %s END"
-                        .formatted(index.predicate(), compared(index.parts()).get(0));
+        String compared = uniqueValue(index);
         String ofNew = rules.valueOf("NEW", compared);
         String check =
                 UNIQUE_CHECK.formatted(target.table(), target.alias(), number, compared, ofNew);
@@ -233,6 +231,12 @@ record MySqlDialect(boolean isMariaDb) implements Dialect {
                 new Rule(
                         hasNumber + " AND " + differ(ofNew, rules.valueOf("OLD", compared)), check);
         return pair(target, name, mark, "AFTER", update, new Rule(hasNumber, check));
+    }
+
+    /** The value that no two rows may share. It is NULL in the rows that the index leaves out. */
+    String uniqueValue(IndexDefinition index) {
+        return "CASE WHEN %s THEN %s END"
+                .formatted(index.predicate(), compared(index.parts()).get(0));
     }
 
     @Override

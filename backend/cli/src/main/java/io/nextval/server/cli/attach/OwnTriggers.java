@@ -14,7 +14,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -31,7 +30,8 @@ final class OwnTriggers {
     private final List<Trigger> all;
     private final GuardRules rules;
     private final List<String> wayBack = new ArrayList<>();
-    private List<Trigger> kept = List.of();
+    private final List<Trigger> kept = new ArrayList<>();
+    private boolean keepsEarlier;
 
     private interface Source {
         Creation create(String name, String mark) throws SQLException;
@@ -73,20 +73,23 @@ final class OwnTriggers {
 
     /**
      * Lets the triggers count as current that release 0.6.0 or 0.7.0 has created for this
-     * description.
-     *
-     * @return whether the table has such triggers
+     * description. Call it before the methods that plan.
      */
-    boolean keepEarlier() {
-        EarlierTriggers earlier = new EarlierTriggers(rules);
-        Predicate<Role> fits = role -> has(role) && own(role).stream().allMatch(earlier::includes);
-        kept =
-                Stream.of(Role.values())
-                        .filter(fits)
-                        .filter(role -> role != Role.UNIQUE || fits.test(Role.GUARD))
-                        .flatMap(role -> own(role).stream())
-                        .toList();
+    void keepEarlier() {
+        keepsEarlier = true;
+    }
+
+    /** Whether the plans so far keep a trigger of an earlier release. */
+    boolean hasKeptEarlier() {
         return !kept.isEmpty();
+    }
+
+    /** Keeps all earlier triggers of a role, or none. Returns whether it keeps them. */
+    private boolean keep(Role role, @Nullable IndexDefinition index) {
+        EarlierTriggers earlier = new EarlierTriggers(rules);
+        return keepsEarlier
+                && own(role).stream().allMatch(each -> earlier.includes(each, index))
+                && kept.addAll(own(role));
     }
 
     /** Whether the present guard has the description's condition for its rows. */
@@ -100,6 +103,7 @@ final class OwnTriggers {
     }
 
     List<Step> guard() throws SQLException {
+        keep(Role.GUARD, null);
         return plan(
                 Role.GUARD,
                 "The guard fills the key of a new row, and protects the key, number, series and date.",
@@ -110,6 +114,7 @@ final class OwnTriggers {
         if (!(dialect instanceof PostgresDialect postgres)) {
             return List.of();
         }
+        keep(Role.NOTIFIER, null);
         Source source = (name, mark) -> postgres.notifier(rules, name, mark);
         return isWanted
                 ? plan(
@@ -120,6 +125,7 @@ final class OwnTriggers {
     }
 
     List<Step> strictGuard(boolean isWanted) throws SQLException {
+        keep(Role.STRICT, null);
         Source source = (name, mark) -> dialect.strictGuard(rules, name, mark);
         return isWanted
                 ? plan(
@@ -142,7 +148,7 @@ final class OwnTriggers {
             return drop(own(Role.UNIQUE), "An index keeps the numbers unique.");
         }
         Source source = (name, mark) -> mySql.uniqueCheck(rules, index, name, mark);
-        return isWanted || kept.stream().anyMatch(each -> each.role() == Role.UNIQUE)
+        return keep(Role.UNIQUE, index) || isWanted
                 ? plan(Role.UNIQUE, "Two documents cannot have the same number.", source)
                 : omit(Role.UNIQUE, "The strict guard keeps the numbers unique.", source);
     }

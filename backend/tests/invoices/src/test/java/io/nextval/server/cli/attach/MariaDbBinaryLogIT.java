@@ -94,12 +94,13 @@ final class MariaDbBinaryLogIT extends AttachFixture {
 
     @ParameterizedTest
     @CsvSource({
-        "varchar(9), 0, this user may not replace them",
-        "text, 1, refuses this user's triggers"
+        "kind varchar(9), 0, this user may not replace them",
+        "kind text, 1, refuses this user's triggers",
+        "tenant text, 1, refuses this user's triggers" // only the uniqueness trigger selects it
     })
     void aUserWithoutSuperKeepsEarlierTriggersUnlessTheyCanCrashTheServer(
-            String type, int exitCode, String message) throws Exception {
-        String name = "earlier_" + exitCode;
+            String column, int exitCode, String message) throws Exception {
+        String name = "earlier_" + column.replaceAll("\\W", "");
         Site site = site(name, "code varchar(40) NOT NULL DEFAULT '', kind varchar(9)");
         site.applyWithRelease(
                 site.invoice(
@@ -110,12 +111,21 @@ final class MariaDbBinaryLogIT extends AttachFixture {
                         "--strict-guard"));
         // The type changes only now, because that release's own trial would crash the server.
         site.execute(
-                "ALTER TABLE invoice MODIFY kind " + type,
+                "ALTER TABLE invoice MODIFY " + column,
                 "CREATE USER %s@localhost".formatted(name),
                 "GRANT ALL ON %1$s.* TO %1$s@localhost".formatted(name));
+        Path ofUser = site.directory().resolve(name + "-user.table");
         Files.writeString(
-                site.file(), Files.readString(site.file()).replace("user=root", "user=" + name));
-        assertThat(site.run(exitCode, "attach", site.option(), "--apply")).contains(message);
+                ofUser, Files.readString(site.file()).replace("user=root", "user=" + name));
+        String[] apply = {"--table-file=" + ofUser, "--apply"};
+        assertThat(site.run(exitCode, "attach", apply)).contains(message);
+
+        // The administrator's migration replaces only the guard.
+        Path migration = site.directory().resolve(name + ".sql");
+        site.run(0, "attach", site.option(), "--migration-file=" + migration);
+        site.runScript(Files.readString(migration));
+        assertThat(site.run(exitCode, "attach", apply))
+                .contains("The table lacks nothing", message);
     }
 
     @Test
