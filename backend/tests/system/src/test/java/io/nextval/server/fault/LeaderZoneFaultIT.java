@@ -3,6 +3,7 @@ package io.nextval.server.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.nextval.server.cluster.health.Timing;
 import io.nextval.testkit.Clusters;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.Sql;
@@ -18,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -47,7 +49,7 @@ class LeaderZoneFaultIT {
         for (int round = 1; round <= 4; round++) {
             // A node that has just started takes no group. Once it leads one, it takes others too.
             await().atMost(LIMIT).until(() -> leaders(cluster).equals(near));
-            NodeProcess leader = awaitLeader(cluster, group, List.of(far));
+            NodeProcess leader = awaitSettledLeader(cluster, group, far);
             boolean isOrderly = round % 2 == 1;
             int logged = far.log().length();
             var unused = isOrderly ? leader.terminate() : leader.kill();
@@ -68,6 +70,16 @@ class LeaderZoneFaultIT {
                 .mapToObj(cluster::findLeader)
                 .flatMap(Optional::stream)
                 .collect(Collectors.toSet());
+    }
+
+    /** Just after a transfer, the new leader may not know yet that the other near node is ready. */
+    private static NodeProcess awaitSettledLeader(TestCluster cluster, int group, NodeProcess far) {
+        AtomicReference<NodeProcess> previous = new AtomicReference<>();
+        return await().atMost(LIMIT)
+                .during(Duration.ofNanos(Timing.PATIENCE))
+                .until(
+                        () -> awaitLeader(cluster, group, List.of(far)),
+                        leader -> leader.equals(previous.getAndSet(leader)));
     }
 
     private static NodeProcess awaitLeader(TestCluster cluster, int group, List<NodeProcess> not) {
