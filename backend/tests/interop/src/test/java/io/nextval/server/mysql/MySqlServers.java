@@ -20,12 +20,20 @@ import java.util.List;
 public final class MySqlServers {
     private MySqlServers() {}
 
-    public static DB mariaDb(int port, String... options) throws ManagedProcessException {
+    /** Each JVM unpacks its own copy of the programs, because it deletes them when it exits. */
+    public static DBConfigurationBuilder mariaDbConfiguration(int port) {
+        String programs = "nextval-mariadb-" + ProcessHandle.current().pid();
         DBConfigurationBuilder config = DBConfigurationBuilder.newBuilder().setPort(port);
+        config.setBaseDir(Path.of(System.getProperty("java.io.tmpdir"), programs).toFile());
         config.setDeletingTemporaryBaseAndDataDirsOnShutdown(true);
         if (System.getProperty("user.name", "").equals("root")) {
             config.addArg("--user=root");
         }
+        return config;
+    }
+
+    public static DB mariaDb(int port, String... options) throws ManagedProcessException {
+        DBConfigurationBuilder config = mariaDbConfiguration(port);
         List.of(
                         "--bind-address=127.0.0.1",
                         "--skip-ssl",
