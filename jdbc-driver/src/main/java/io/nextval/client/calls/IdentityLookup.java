@@ -27,6 +27,7 @@ public final class IdentityLookup {
     private static final long OLDER_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private final Cluster cluster;
+    private final SharedLookups shared = new SharedLookups();
     private volatile long asksFromNanos = System.nanoTime();
 
     /** A source of identities, with the results and errors of {@link #of}. */
@@ -45,6 +46,11 @@ public final class IdentityLookup {
     public @Nullable SequenceIdentity of(SequenceRef name, Deadline deadline)
             throws ClientException {
         return answer(call(name), deadline);
+    }
+
+    /** As {@link #of}, but concurrent calls may share a request, and so wait for each other. */
+    @Nullable SequenceIdentity shared(SequenceRef name, Deadline deadline) throws ClientException {
+        return shared.of(name, deadline, same -> of(same, deadline));
     }
 
     /**

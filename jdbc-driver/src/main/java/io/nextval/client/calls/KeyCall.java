@@ -256,13 +256,13 @@ public final class KeyCall {
         }
         pinnedId = sequence.recentId();
         if (pinnedId == SequenceIdentity.UNKNOWN) {
-            pinnedId = idOf(lookUp(name()));
+            pinnedId = idOf(identities.of(name(), deadline));
         }
         pinned = true;
     }
 
     private @Nullable SequenceIdentity lookUp(SequenceRef name) throws ClientException {
-        return identities.of(name, deadline);
+        return identities.shared(name, deadline);
     }
 
     private long idOf(@Nullable SequenceIdentity now) {

@@ -2,10 +2,12 @@ package io.nextval.client.calls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.nextval.client.ClientException;
 import io.nextval.client.Deadline;
 import io.nextval.client.calls.ScriptedNode.Drop;
+import io.nextval.client.calls.ScriptedNode.Ignore;
 import io.nextval.client.calls.ScriptedNode.Obey;
 import io.nextval.client.calls.ScriptedNode.Say;
 import io.nextval.client.calls.ScriptedNode.Step;
@@ -39,11 +41,16 @@ import java.math.BigDecimal;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** {@code number_for} as a frame of its own, alone and pipelined. */
 @Timeout(60)
@@ -141,6 +148,42 @@ class KeyCallTest {
         assertThat(run(program, "a")).isEqualTo(row(1));
         assertThat(node.requests(NumberFor.class)).hasSize(2);
         assertThat(cluster.last("orders")).isEqualTo(1);
+    }
+
+    @Test
+    void callsInDoubtShareTheirLookups() throws Exception {
+        PreparedProgram program = connect();
+        assertThat(run(program, "pins the id")).isEqualTo(row(1));
+        List<FutureTask<Result>> calls =
+                IntStream.range(0, 50)
+                        .mapToObj(i -> new FutureTask<>(() -> run(program, "key " + i)))
+                        .toList();
+        List<Thread> callers = calls.stream().map(Thread::new).toList();
+        AtomicInteger attempts = new AtomicInteger();
+        AtomicInteger lookups = new AtomicInteger();
+        node.script(
+                request -> {
+                    if (request instanceof NumberFor
+                            && attempts.incrementAndGet() <= calls.size()) {
+                        return attempts.get() < calls.size() ? new Ignore() : new Drop(false);
+                    } else if (isLookup(request) && lookups.getAndIncrement() == 0) {
+                        await().until(() -> callers.stream().allMatch(KeyCallTest::isInLookup));
+                    }
+                    return new Obey();
+                });
+
+        callers.forEach(Thread::start);
+        Set<Result> rows = new HashSet<>();
+        for (FutureTask<Result> call : calls) {
+            rows.add(call.get());
+        }
+        assertThat(rows).hasSameSizeAs(calls);
+        assertThat(lookups).hasValueBetween(2, 10);
+    }
+
+    private static boolean isInLookup(Thread caller) {
+        return Stream.of(caller.getStackTrace())
+                .anyMatch(frame -> frame.getClassName().equals(IdentityLookup.class.getName()));
     }
 
     @Test

@@ -1,0 +1,119 @@
+package io.nextval.client.calls;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.nextval.client.ClientException;
+import io.nextval.client.Deadline;
+import io.nextval.client.sequences.SequenceIdentity;
+import io.nextval.wire.Retry;
+import io.nextval.wire.SequenceRef;
+
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+@Timeout(60)
+class SharedLookupsTest {
+    private static final SequenceRef ORDERS = new SequenceRef("public", "orders", 1);
+
+    private final SharedLookups lookups = new SharedLookups();
+
+    @Test
+    void callsThatArriveDuringALookupShareTheNextOne() throws Exception {
+        Call first = new Call(ORDERS);
+        Call second = new Call(ORDERS);
+        Call third = new Call(ORDERS);
+        assertThat(second.sent).isNotDone();
+
+        assertThat(first.answer(1)).isEqualTo(1);
+        second.sent.get();
+        Call late = new Call(ORDERS);
+        assertThat(second.answer(2)).isEqualTo(2);
+        assertThat(third.id()).isEqualTo(2);
+        assertThat(third.sent).isNotDone();
+        assertThat(late.answer(3)).isEqualTo(3);
+        assertThat(new Call(ORDERS).answer(4)).isEqualTo(4);
+    }
+
+    @Test
+    void aCancelledSenderFailsNoOtherCall() throws Exception {
+        Call first = new Call(ORDERS);
+        Call second = new Call(ORDERS);
+        Call third = new Call(ORDERS);
+
+        second.cancel();
+        assertThat(third.answer(3)).isEqualTo(3);
+        assertThat(first.answer(1)).isEqualTo(1);
+    }
+
+    @Test
+    void aCancelledCallStopsWaitingForTheSender() throws Exception {
+        Call first = new Call(ORDERS);
+        Call second = new Call(ORDERS);
+
+        new Call(ORDERS).cancel();
+        assertThat(first.answer(1)).isEqualTo(1);
+        assertThat(second.answer(2)).isEqualTo(2);
+    }
+
+    @Test
+    void anotherNameDoesNotWait() throws Exception {
+        Call first = new Call(ORDERS);
+
+        assertThat(new Call(new SequenceRef("shop", "orders", 1)).answer(2)).isEqualTo(2);
+        assertThat(first.answer(1)).isEqualTo(1);
+    }
+
+    /** A thread that waits in a lookup from its creation on. */
+    private final class Call {
+        final CompletableFuture<Boolean> sent = new CompletableFuture<>();
+        private final CompletableFuture<SequenceIdentity> reply = new CompletableFuture<>();
+        private final Deadline deadline = new Deadline();
+        private final FutureTask<@Nullable SequenceIdentity> task;
+
+        Call(SequenceRef name) {
+            task =
+                    new FutureTask<>(
+                            () -> {
+                                deadline.start(TimeUnit.MINUTES.toNanos(2));
+                                return lookups.of(name, deadline, same -> send());
+                            });
+            Thread thread = new Thread(task);
+            thread.setDaemon(true);
+            thread.start();
+            await().pollInterval(1, TimeUnit.MILLISECONDS)
+                    .until(() -> LockSupport.getBlocker(thread) instanceof CompletableFuture);
+        }
+
+        private SequenceIdentity send() throws ClientException {
+            sent.complete(true);
+            if (!deadline.await(reply)) {
+                throw new ClientException(ClientException.NO_ANSWER, Retry.SAFE, "cancelled");
+            }
+            return reply.join();
+        }
+
+        /** Replies to the call's own request, and returns the id that the call gets. */
+        long answer(long id) throws ExecutionException, InterruptedException {
+            reply.complete(new SequenceIdentity(id, id));
+            return id();
+        }
+
+        long id() throws ExecutionException, InterruptedException {
+            return task.get().id();
+        }
+
+        void cancel() {
+            deadline.cancel();
+            assertThatThrownBy(task::get).hasRootCauseMessage("cancelled");
+        }
+    }
+}
