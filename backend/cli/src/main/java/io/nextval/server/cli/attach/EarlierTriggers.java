@@ -77,6 +77,7 @@ record EarlierTriggers(GuardRules rules) {
 
     private boolean isUniqueCheck(String source, IndexDefinition index) {
         return rules.target().dialect() instanceof MySqlDialect mySql
+                && source.contains(normalized(" FROM " + rules.target().table() + " AS "))
                 && source.contains(
                         normalized("IF " + rules.valueOf("NEW", mySql.uniqueValue(index)) + ' '));
     }

@@ -216,9 +216,8 @@ final class OwnTriggers {
         Creation unnamed = source.create("", mark);
         // A trigger stays current when its table is renamed, unless it reads that table.
         String text = String.join("\n", unnamed.create());
-        String version =
-                NameAllocator.digest(
-                        text.replace(target.alias(), "").replaceAll(" ON .* FOR EACH ROW", ""));
+        String anyTable = text.replace(target.alias(), "").replaceAll(" ON .* FOR EACH ROW", "");
+        String version = NameAllocator.digest(role == Role.UNIQUE ? text : anyTable);
         String versioned = mark + ", version " + version;
         List<Trigger> own = own(role);
         List<Trigger> current =

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -126,6 +127,45 @@ final class MariaDbBinaryLogIT extends AttachFixture {
         site.runScript(Files.readString(migration));
         assertThat(site.run(exitCode, "attach", apply))
                 .contains("The table lacks nothing", message);
+    }
+
+    @Test
+    void aUserWithoutSuperDoesNotKeepAnEarlierTriggerThatReadsAnotherTable() throws Exception {
+        Site site = site("renamed");
+        site.applyWithRelease(site.invoice(YEARLY, "--placeholder=''", "--strict-guard"));
+        site.execute(
+                "ALTER TABLE invoice RENAME TO archive",
+                "CREATE USER renamed@localhost",
+                "GRANT ALL ON renamed.* TO renamed@localhost");
+        replaceInTableFile(site, "table = invoice", "table = archive");
+        replaceInTableFile(site, "user=root", "user=renamed");
+        assertThat(site.run(1, "attach", site.option(), "--apply"))
+                .contains("refuses this user's triggers");
+    }
+
+    @Test
+    void theUniquenessTriggerFollowsARenamedTableWhoseNameIsQuoted() throws Exception {
+        Site site = site("quoted");
+        site.execute("SET GLOBAL binlog_format = ROW");
+        try {
+            site.apply(YEARLY, "--placeholder=''");
+            replaceInTableFile(site, "table = invoice", "table = `invoice`");
+            site.run(0, "attach", site.option(), "--apply");
+            site.execute("ALTER TABLE invoice RENAME TO archive");
+            replaceInTableFile(site, "table = `invoice`", "table = `archive`");
+            site.run(0, "attach", site.option(), "--apply");
+            String insert = INSERT.replace("invoice", "archive");
+            site.execute(insert + "(1, 'acme', 'open', '2026-01-02', 'INV-2026-1')");
+            assertDuplicate(site, insert + "(2, 'acme', 'open', '2026-01-02', 'INV-2026-1')");
+        } finally {
+            site.execute("SET GLOBAL binlog_format = MIXED");
+        }
+    }
+
+    private static void replaceInTableFile(Site site, String old, String now) throws IOException {
+        String text = Files.readString(site.file());
+        assertThat(text).contains(old);
+        Files.writeString(site.file(), text.replace(old, now));
     }
 
     @Test
