@@ -78,8 +78,8 @@ class LeaderZoneFaultIT {
         return await().atMost(LIMIT)
                 .during(Duration.ofNanos(Timing.PATIENCE))
                 .until(
-                        () -> awaitLeader(cluster, group, List.of(far)),
-                        leader -> leader.equals(previous.getAndSet(leader)));
+                        () -> cluster.findLeader(group).orElse(far),
+                        leader -> leader.equals(previous.getAndSet(leader)) && !leader.equals(far));
     }
 
     private static NodeProcess awaitLeader(TestCluster cluster, int group, List<NodeProcess> not) {
