@@ -156,11 +156,16 @@ public final class Deadline {
 
     /** As {@link #await(Object, BooleanSupplier)}, until the future is done. */
     public boolean await(CompletableFuture<?> future) {
+        return await(future, nanos());
+    }
+
+    /** As {@link #await(CompletableFuture)}, but at most until {@code untilNanos}. */
+    public boolean await(CompletableFuture<?> future, long untilNanos) {
         if (!future.isDone() && !isOver()) {
             Thread waiting = Thread.currentThread();
             var unused = future.whenComplete((result, error) -> LockSupport.unpark(waiting));
         }
-        return await(future, future::isDone);
+        return await(future, future::isDone, untilNanos);
     }
 
     public long timeoutNanos() {

@@ -27,7 +27,7 @@ public final class IdentityLookup {
     private static final long OLDER_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private final Cluster cluster;
-    private final SharedLookups shared = new SharedLookups();
+    private final SharedLookups shared = new SharedLookups(TimeUnit.MILLISECONDS.toNanos(100));
     private volatile long asksFromNanos = System.nanoTime();
 
     /** A source of identities, with the results and errors of {@link #of}. */

@@ -19,11 +19,14 @@ import java.util.concurrent.ConcurrentHashMap;
  *
  * <p>A call joins only a lookup that has not begun, so it gets an identity that the name had during
  * the call. Calls that arrive while a lookup is in flight therefore share the next one. A failure
- * is not shared, because it may stem from the sender's timeout or cancellation.
+ * is not shared, because it may stem from the sender's timeout or cancellation: another of the
+ * calls then becomes the sender.
  */
 final class SharedLookups {
     /** The latest lookup of each name, until it has ended. */
     private final Map<SequenceRef, Lookup> latest = new ConcurrentHashMap<>();
+
+    private final long waitNanosMax;
 
     private static final class Lookup {
         final CompletableFuture<@Nullable SequenceIdentity> result = new CompletableFuture<>();
@@ -31,19 +34,24 @@ final class SharedLookups {
     }
 
     /**
-     * Returns what {@code source} returns, in this thread or another.
-     *
-     * @param source must fail soon once the deadline is over
+     * @param waitNanosMax how long a lookup waits for the one before it. That one may have gone to
+     *     a node that hangs, or wait for a turn to retry behind the calls that need its result.
      */
+    SharedLookups(long waitNanosMax) {
+        this.waitNanosMax = waitNanosMax;
+    }
+
+    /** Returns what {@code source} returns, in this thread or another. */
     @Nullable SequenceIdentity of(SequenceRef name, Deadline deadline, Identities source)
             throws ClientException {
         Lookup own = new Lookup();
         while (true) {
+            requireTime(deadline);
             Lookup other = latest.putIfAbsent(name, own);
             if (other != null && !other.begun) {
-                return deadline.await(other.result) && !other.result.isCompletedExceptionally()
-                        ? other.result.join()
-                        : source.of(name);
+                if (deadline.await(other.result) && !other.result.isCancelled()) {
+                    return other.result.join();
+                }
             } else if (other == null || latest.replace(name, other, own)) {
                 return send(own, other, name, deadline, source);
             }
@@ -58,7 +66,10 @@ final class SharedLookups {
             Identities source)
             throws ClientException {
         try {
-            boolean unused = previous == null || deadline.await(previous.result);
+            if (previous != null) {
+                boolean unused = deadline.await(previous.result, System.nanoTime() + waitNanosMax);
+                requireTime(deadline);
+            }
             own.begun = true;
             SequenceIdentity found = source.of(name);
             own.result.complete(found);
@@ -66,6 +77,15 @@ final class SharedLookups {
         } finally {
             latest.remove(name, own);
             own.result.cancel(false);
+        }
+    }
+
+    private static void requireTime(Deadline deadline) throws ClientException {
+        if (deadline.isOver()) {
+            throw ClientException.noAnswer(
+                    deadline,
+                    "waited for the lookup of another call",
+                    ClientException.NOTHING_DONE);
         }
     }
 }

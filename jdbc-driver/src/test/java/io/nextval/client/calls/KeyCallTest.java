@@ -38,12 +38,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -178,7 +182,46 @@ class KeyCallTest {
             rows.add(call.get());
         }
         assertThat(rows).hasSameSizeAs(calls);
-        assertThat(lookups).hasValueBetween(2, 10);
+        assertThat(lookups).hasValueBetween(2, calls.size() / 2);
+    }
+
+    @Test
+    void theRetriesOfALookupDoNotWaitBehindTheCallsThatNeedIt() throws Exception {
+        PreparedProgram program = connect();
+        assertThat(run(program, "pins the id")).isEqualTo(row(1));
+        List<FutureTask<Result>> calls =
+                IntStream.range(0, 500)
+                        .mapToObj(i -> new FutureTask<>(() -> run(program, "key " + i)))
+                        .toList();
+        Map<Frame, Integer> attempts = new ConcurrentHashMap<>();
+        Set<Frame> pastTheFreeRetries = ConcurrentHashMap.newKeySet();
+        List<Long> refusedNanos = new CopyOnWriteArrayList<>();
+        int refusals = 20;
+        node.script(
+                request -> {
+                    if (refusedNanos.size() == refusals) {
+                        return new Obey();
+                    } else if (request instanceof NumberFor) {
+                        if (attempts.merge(request, 1, Integer::sum) > 4) {
+                            pastTheFreeRetries.add(request);
+                            boolean isLast = pastTheFreeRetries.size() == calls.size();
+                            return isLast ? new Drop(false) : new Ignore();
+                        }
+                    } else if (isLookup(request) && pastTheFreeRetries.size() == calls.size()) {
+                        refusedNanos.add(System.nanoTime());
+                    } else {
+                        return new Obey();
+                    }
+                    return new Say(failure("57P03", Retry.SAFE));
+                });
+
+        calls.forEach(call -> new Thread(call).start());
+        for (FutureTask<Result> call : calls) {
+            assertThat(call.get().rows()).hasSize(1);
+        }
+        // A turn for each call would take ten seconds.
+        assertThat(Duration.ofNanos(refusedNanos.get(refusals - 1) - refusedNanos.get(0)))
+                .isLessThan(Duration.ofSeconds(5));
     }
 
     private static boolean isInLookup(Thread caller) {

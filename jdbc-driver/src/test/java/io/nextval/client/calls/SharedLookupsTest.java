@@ -7,24 +7,26 @@ import static org.awaitility.Awaitility.await;
 import io.nextval.client.ClientException;
 import io.nextval.client.Deadline;
 import io.nextval.client.sequences.SequenceIdentity;
-import io.nextval.wire.Retry;
 import io.nextval.wire.SequenceRef;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
+import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 
 @Timeout(60)
 class SharedLookupsTest {
     private static final SequenceRef ORDERS = new SequenceRef("public", "orders", 1);
 
-    private final SharedLookups lookups = new SharedLookups();
+    private SharedLookups lookups = new SharedLookups(TimeUnit.MINUTES.toNanos(2));
 
     @Test
     void callsThatArriveDuringALookupShareTheNextOne() throws Exception {
@@ -44,13 +46,27 @@ class SharedLookupsTest {
     }
 
     @Test
-    void aCancelledSenderFailsNoOtherCall() throws Exception {
+    void anotherCallTakesOverFromACancelledSender() throws Exception {
         Call first = new Call(ORDERS);
         Call second = new Call(ORDERS);
-        Call third = new Call(ORDERS);
+        List<Call> others = Stream.generate(() -> new Call(ORDERS)).limit(5).toList();
 
         second.cancel();
-        assertThat(third.answer(3)).isEqualTo(3);
+        await().during(Duration.ofMillis(200))
+                .until(() -> others.stream().filter(call -> call.sent.isDone()).count() == 1);
+        others.forEach(call -> call.reply.complete(new SequenceIdentity(3, 3)));
+        for (Call call : others) {
+            assertThat(call.id()).isEqualTo(3);
+        }
+        assertThat(first.answer(1)).isEqualTo(1);
+    }
+
+    @Test
+    void aLookupThatHangsDelaysTheNextOneOnlyBriefly() throws Exception {
+        lookups = new SharedLookups(TimeUnit.MILLISECONDS.toNanos(1));
+        Call first = new Call(ORDERS);
+
+        assertThat(new Call(ORDERS).answer(2)).isEqualTo(2);
         assertThat(first.answer(1)).isEqualTo(1);
     }
 
@@ -90,14 +106,15 @@ class SharedLookupsTest {
             thread.setDaemon(true);
             thread.start();
             await().pollInterval(1, TimeUnit.MILLISECONDS)
-                    .until(() -> LockSupport.getBlocker(thread) instanceof CompletableFuture);
+                    .until(
+                            () ->
+                                    sent.isDone()
+                                            || LockSupport.getBlocker(thread)
+                                                    instanceof CompletableFuture);
         }
 
-        private SequenceIdentity send() throws ClientException {
+        private SequenceIdentity send() {
             sent.complete(true);
-            if (!deadline.await(reply)) {
-                throw new ClientException(ClientException.NO_ANSWER, Retry.SAFE, "cancelled");
-            }
             return reply.join();
         }
 
@@ -113,7 +130,8 @@ class SharedLookupsTest {
 
         void cancel() {
             deadline.cancel();
-            assertThatThrownBy(task::get).hasRootCauseMessage("cancelled");
+            assertThatThrownBy(task::get).hasCauseInstanceOf(ClientException.class);
+            assertThat(sent).isNotDone();
         }
     }
 }
