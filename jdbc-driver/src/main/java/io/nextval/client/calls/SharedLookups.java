@@ -18,9 +18,9 @@ import java.util.concurrent.ConcurrentHashMap;
  * leader. Thread-safe.
  *
  * <p>A call joins only a lookup that has not begun, so it gets an identity that the name had during
- * the call. Calls that arrive while a lookup is in flight therefore share the next one. A failure
- * is not shared, because it may stem from the sender's timeout or cancellation: another of the
- * calls then becomes the sender.
+ * the call. Calls that arrive while a lookup is in flight therefore share the next one. They also
+ * share its failure, unless the sender has timed out or was cancelled: another of the calls then
+ * becomes the sender.
  */
 final class SharedLookups {
     /** The latest lookup of each name, until it has ended. */
@@ -29,7 +29,7 @@ final class SharedLookups {
     private final long waitNanosMax;
 
     private static final class Lookup {
-        final CompletableFuture<@Nullable SequenceIdentity> result = new CompletableFuture<>();
+        final CompletableFuture<Identities> result = new CompletableFuture<>();
         volatile boolean begun;
     }
 
@@ -50,7 +50,7 @@ final class SharedLookups {
             Lookup other = latest.putIfAbsent(name, own);
             if (other != null && !other.begun) {
                 if (deadline.await(other.result) && !other.result.isCancelled()) {
-                    return other.result.join();
+                    return other.result.join().of(name);
                 }
             } else if (other == null || latest.replace(name, other, own)) {
                 return send(own, other, name, deadline, source);
@@ -72,8 +72,20 @@ final class SharedLookups {
             }
             own.begun = true;
             SequenceIdentity found = source.of(name);
-            own.result.complete(found);
+            own.result.complete(same -> found);
+            if (previous != null) {
+                // Its calls joined it before this lookup began.
+                previous.result.complete(same -> found);
+            }
             return found;
+        } catch (ClientException e) {
+            if (!deadline.isOver()) {
+                own.result.complete(
+                        same -> {
+                            throw new ClientException(e);
+                        });
+            }
+            throw e;
         } finally {
             latest.remove(name, own);
             own.result.cancel(false);

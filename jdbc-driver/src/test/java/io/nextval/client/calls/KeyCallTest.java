@@ -182,7 +182,7 @@ class KeyCallTest {
             rows.add(call.get());
         }
         assertThat(rows).hasSameSizeAs(calls);
-        assertThat(lookups).hasValueBetween(2, calls.size() / 2);
+        assertThat(lookups).hasValueBetween(1, calls.size() / 2);
     }
 
     @Test

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.nextval.client.ClientException;
 import io.nextval.client.Deadline;
 import io.nextval.client.sequences.SequenceIdentity;
+import io.nextval.wire.Retry;
 import io.nextval.wire.SequenceRef;
 
 import org.jspecify.annotations.Nullable;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Timeout;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -62,12 +64,30 @@ class SharedLookupsTest {
     }
 
     @Test
-    void aLookupThatHangsDelaysTheNextOneOnlyBriefly() throws Exception {
-        lookups = new SharedLookups(TimeUnit.MILLISECONDS.toNanos(1));
+    void theCallsOfALookupShareItsRefusal() throws Exception {
         Call first = new Call(ORDERS);
-
-        assertThat(new Call(ORDERS).answer(2)).isEqualTo(2);
+        Call sender = new Call(ORDERS);
+        Call joined = new Call(ORDERS);
         assertThat(first.answer(1)).isEqualTo(1);
+
+        sender.reply.cancel(false);
+        assertThatThrownBy(sender::id).hasMessageEndingWith("refused");
+        assertThatThrownBy(joined::id).hasMessageEndingWith("refused");
+        assertThat(joined.sent).isNotDone();
+    }
+
+    @Test
+    void aLaterLookupAnswersTheCallsOfOneThatHangs() throws Exception {
+        lookups = new SharedLookups(TimeUnit.SECONDS.toNanos(2));
+        Call first = new Call(ORDERS);
+        Call sender = new Call(ORDERS);
+        Call joined = new Call(ORDERS);
+        assertThat(first.answer(1)).isEqualTo(1);
+        sender.sent.get();
+
+        assertThat(new Call(ORDERS).answer(3)).isEqualTo(3);
+        assertThat(joined.id()).isEqualTo(3);
+        assertThat(sender.answer(2)).isEqualTo(2);
     }
 
     @Test
@@ -113,9 +133,13 @@ class SharedLookupsTest {
                                                     instanceof CompletableFuture);
         }
 
-        private SequenceIdentity send() {
+        private SequenceIdentity send() throws ClientException {
             sent.complete(true);
-            return reply.join();
+            try {
+                return reply.join();
+            } catch (CancellationException e) {
+                throw new ClientException("28P01", Retry.NEVER, "refused", e);
+            }
         }
 
         /** Replies to the call's own request, and returns the id that the call gets. */
