@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.nextval.testkit.Clusters;
 import io.nextval.testkit.Distribution;
 import io.nextval.testkit.NodeProcess;
+import io.nextval.testkit.Reserves;
 import io.nextval.testkit.Sql;
 import io.nextval.testkit.TestCluster;
 
@@ -28,6 +29,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 
 /** The driver's reserve of ids with the nodes of each release, and when others move its source. */
 @Timeout(180)
@@ -128,8 +130,8 @@ final class ReserveFaultIT {
             throws SQLException {
         List<Long> ids = new ArrayList<>();
         draw(application, 1_000, ids);
-        await().atMost(PATIENCE)
-                .until(() -> draw(application, 10, ids) + RESERVED < lastValue(cluster));
+        Callable<Long> use = () -> draw(application, 10, ids);
+        await().atMost(PATIENCE).until(Reserves.hold(RESERVED, use, () -> lastValue(cluster)));
         return ids;
     }
 

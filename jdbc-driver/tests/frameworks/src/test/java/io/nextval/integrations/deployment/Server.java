@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.nextval.testkit.Distribution;
+import io.nextval.testkit.Reserves;
 import io.nextval.testkit.TestCluster;
 
 import java.io.File;
@@ -17,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 
 /** A running application server, whose applications store rows on request. */
 final class Server implements AutoCloseable {
@@ -88,13 +90,12 @@ final class Server implements AutoCloseable {
 
     /** Fills the reserve, kills the cluster, and stores ten times as much as Hibernate holds. */
     void assertOutlastsAnOutage(Shop shop, TestCluster cluster) throws Exception {
-        await("the reserve")
-                .atMost(PATIENCE)
-                .until(
-                        () -> {
-                            store("shop", "Parcel", 500, "commit");
-                            return shop.drawn() - shop.ids("parcel").size() > 1_000;
-                        });
+        Callable<Long> use =
+                () -> {
+                    store("shop", "Parcel", 500, "commit");
+                    return (long) shop.ids("parcel").size();
+                };
+        await("the reserve").atMost(PATIENCE).until(Reserves.hold(1_000, use, shop::drawn));
         int before = shop.ids("parcel").size();
         cluster.killAll();
 

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.nextval.testkit.Clusters;
 import io.nextval.testkit.NodeAddress;
+import io.nextval.testkit.Reserves;
 import io.nextval.testkit.Sql;
 import io.nextval.testkit.TestCluster;
 import io.nextval.timeouts.Timeouts;
@@ -138,13 +139,13 @@ final class DisasterDrillFaultIT {
         try (Shops.Application running = shops.start(url)) {
             running.store(BURST_IDS);
             String position = "SELECT last_value FROM orders_seq";
-            until(
-                    "a reserve",
+            Callable<Long> use =
                     () -> {
                         running.store(10);
-                        return Long.parseLong(Sql.rows(url, position).get(0))
-                                > shops.orderIds.last() + 1_000;
-                    });
+                        return shops.orderIds.last();
+                    };
+            Callable<Long> lastValue = () -> Long.valueOf(Sql.rows(url, position).get(0));
+            until("a reserve", Reserves.hold(1_000, use, lastValue));
             disaster(lost);
             running.store(LATER);
 

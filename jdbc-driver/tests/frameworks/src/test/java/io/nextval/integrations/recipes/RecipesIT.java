@@ -11,6 +11,7 @@ import io.nextval.integrations.Pools;
 import io.nextval.integrations.Postgres;
 import io.nextval.integrations.Sql;
 import io.nextval.testkit.ClientRelay;
+import io.nextval.testkit.Reserves;
 
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
@@ -49,8 +50,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableSet;
-import java.util.TreeSet;
+import java.util.concurrent.Callable;
 import java.util.function.LongSupplier;
 
 import javax.sql.DataSource;
@@ -164,18 +164,16 @@ final class RecipesIT {
 
     private void assertOutlastsAnOutage(LongSupplier insert) throws SQLException {
         List<Long> ids = new ArrayList<>();
-        // The last refill may still be on its way to the driver, so only the earlier ones count.
-        NavigableSet<Long> positions = new TreeSet<>();
+        Callable<Long> use =
+                () -> {
+                    long id = insert.getAsLong();
+                    ids.add(id);
+                    return id;
+                };
         await().pollInSameThread()
                 .pollInterval(Duration.ofMillis(1))
                 .atMost(Duration.ofSeconds(30))
-                .until(
-                        () -> {
-                            long id = insert.getAsLong();
-                            ids.add(id);
-                            positions.add(drawn());
-                            return positions.tailSet(id + ROWS_IN_OUTAGE + 50, false).size() > 1;
-                        });
+                .until(Reserves.hold(ROWS_IN_OUTAGE + 50, use, RecipesIT::drawn));
 
         relay.mode(ClientRelay.Mode.CUT);
         for (int i = 0; i < ROWS_IN_OUTAGE; i++) {

@@ -49,7 +49,7 @@ final class OutageIT {
     void threeInsertsWaitReadsGoOnAndInsertsResume(Way way) throws SQLException {
         ids.create(way, "");
         Instance instance = ids.start(way);
-        List<Long> all = ReserveIT.fill(ids, instance, 2_000);
+        List<Long> all = ReserveIT.fillForOutage(ids, instance, 2_000);
 
         ids.relay().mode(Mode.CUT);
         await().atMost(PATIENCE)
@@ -102,7 +102,7 @@ final class OutageIT {
     void failedRefillsCountTowardsTheTwentySeconds(Way way) throws SQLException {
         ids.create(way, "");
         Instance instance = ids.start(way);
-        ReserveIT.fill(ids, instance, 200);
+        ReserveIT.fillForOutage(ids, instance, 200);
         ids.relay().mode(Mode.CUT);
         instance.insert(150);
         await("the outage").pollDelay(Duration.ofSeconds(21)).atMost(PATIENCE).until(() -> true);

@@ -8,6 +8,7 @@ import io.nextval.hibernate.NextvalSequence;
 import io.nextval.hibernate.tests.GlobalIds.Instance;
 import io.nextval.hibernate.tests.GlobalIds.Way;
 import io.nextval.testkit.ClientRelay.Mode;
+import io.nextval.testkit.Reserves;
 
 import jakarta.persistence.Entity;
 import jakarta.persistence.GeneratedValue;
@@ -28,6 +29,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -105,7 +107,7 @@ final class QuietTablesIT {
         Supplier<Object> other = way == Way.ANNOTATION ? OtherAnnotated::new : OtherGenerated::new;
         ids.create(way, "");
         Instance instance = ids.start(way, List.of(way.entity, other.get().getClass()), SHORT);
-        List<Long> all = ReserveIT.fill(ids, instance, 500);
+        List<Long> all = ReserveIT.fillForOutage(ids, instance, 500);
 
         ids.relay().mode(Mode.CUT);
         try (Session session = instance.factory().openSession()) {
@@ -119,7 +121,7 @@ final class QuietTablesIT {
     @Test
     void aFurtherDatabaseIsServedFromTheReserveOfItsSequence() throws SQLException {
         ids.create(Way.WRAPPING_URL, "");
-        List<Long> all = ReserveIT.fill(ids, ids.start(Way.WRAPPING_URL, SHORT), 500);
+        List<Long> all = ReserveIT.fillForOutage(ids, ids.start(Way.WRAPPING_URL, SHORT), 500);
         Instance other = ids.startOn("quiet_tables_other", SHORT);
 
         ids.relay().mode(Mode.CUT);
@@ -136,11 +138,12 @@ final class QuietTablesIT {
         ids.create(Way.WRAPPING_URL, "");
         Instance instance = ids.start(Way.WRAPPING_URL, List.of(Click.class), SHORT);
         List<Long> all = new ArrayList<>(click(instance, "acme", 500));
-        await().atMost(PATIENCE)
-                .until(
-                        () ->
-                                all.addAll(click(instance, "acme", 10))
-                                        && ids.drawn() > all.size() + 400);
+        Callable<Long> use =
+                () -> {
+                    all.addAll(click(instance, "acme", 10));
+                    return all.get(all.size() - 1);
+                };
+        await().atMost(PATIENCE).until(Reserves.hold(400, use, ids::drawn));
 
         ids.relay().mode(Mode.CUT);
         all.addAll(click(instance, "beta", 100));

@@ -7,6 +7,7 @@ import io.nextval.client.reserve.IdReserves;
 import io.nextval.hibernate.tests.GlobalIds.Instance;
 import io.nextval.hibernate.tests.GlobalIds.Way;
 import io.nextval.testkit.ClientRelay.Mode;
+import io.nextval.testkit.Reserves;
 import io.nextval.testkit.Seed;
 import io.nextval.testkit.Sql;
 
@@ -30,6 +31,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.Callable;
 
 /** What the reserve of ids holds, what it wastes, and when it is discarded. */
 @Timeout(120)
@@ -44,7 +46,7 @@ final class ReserveIT {
     void servesAsManyIdsWithoutTheClusterAsItHasUsed(Way way) throws SQLException {
         ids.create(way, "");
         Instance instance = ids.start(way);
-        List<Long> all = fill(instance, 2_000);
+        List<Long> all = fillForOutage(ids, instance, 2_000);
 
         ids.relay().mode(Mode.CUT);
         all.addAll(instance.insert(1_500));
@@ -58,7 +60,7 @@ final class ReserveIT {
         ids.create(Way.WRAPPING_URL, "");
         Instance instance = ids.start(Way.WRAPPING_URL, "retryTimeout=5000");
         instance.pool().getHikariConfigMXBean().setMinimumIdle(0);
-        List<Long> all = fill(instance, 300);
+        List<Long> all = fillForOutage(ids, instance, 300);
 
         instance.pool().getHikariPoolMXBean().softEvictConnections();
         await("a pause").pollDelay(Duration.ofSeconds(3)).atMost(PATIENCE).until(() -> true);
@@ -75,7 +77,7 @@ final class ReserveIT {
     void reservedIdsDoNotExpireDuringAnOutage(Way way) throws SQLException {
         ids.create(way, "CACHE 1000");
         Instance instance = ids.start(way, "retryTimeout=5000");
-        List<Long> all = fill(instance, 300);
+        List<Long> all = fillForOutage(ids, instance, 300);
 
         ids.relay().mode(Mode.CUT);
         await("a pause").pollDelay(Duration.ofSeconds(11)).atMost(PATIENCE).until(() -> true);
@@ -334,8 +336,22 @@ final class ReserveIT {
         }
     }
 
-    /** Uses at least so many ids, and then more until the reserve is nearly as large. */
-    static List<Long> fill(GlobalIds ids, Instance instance, int count) throws SQLException {
+    /** Fills the reserve, and waits until the driver holds three quarters of {@code count} ids. */
+    static List<Long> fillForOutage(GlobalIds ids, Instance instance, int count)
+            throws SQLException {
+        List<Long> used = fill(ids, instance, count);
+        Callable<Long> use =
+                () -> {
+                    used.addAll(instance.insert(10));
+                    return used.get(used.size() - 1);
+                };
+        await().atMost(PATIENCE).until(Reserves.hold(count * 3L / 4, use, ids::drawn));
+        return used;
+    }
+
+    /** Uses at least so many ids, and then more until nearly as many are drawn ahead. */
+    private static List<Long> fill(GlobalIds ids, Instance instance, int count)
+            throws SQLException {
         long before = ids.drawn();
         List<Long> used = instance.insert(count);
         await().atMost(PATIENCE)

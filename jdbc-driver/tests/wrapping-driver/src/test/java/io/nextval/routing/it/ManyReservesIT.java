@@ -3,6 +3,7 @@ package io.nextval.routing.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.nextval.client.reserve.IdReserves;
 import io.nextval.testkit.ClientRelay;
 import io.nextval.testkit.Sql;
 
@@ -46,6 +47,9 @@ final class ManyReservesIT {
             }
             drawFromEach(application, 1);
             awaitDrawn(operator, 2);
+            await("the last refills")
+                    .atMost(PATIENCE)
+                    .until(() -> IdReserves.shortestSeconds() > 0);
 
             relay.mode(ClientRelay.Mode.CUT);
             drawFromEach(application, 2);

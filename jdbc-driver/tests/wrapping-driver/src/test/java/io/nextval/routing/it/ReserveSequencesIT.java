@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.nextval.client.reserve.IdReserves;
 import io.nextval.testkit.ClientRelay;
+import io.nextval.testkit.Reserves;
 import io.nextval.testkit.Sql;
 
 import org.junit.jupiter.api.AfterEach;
@@ -24,6 +25,7 @@ import java.sql.SQLSyntaxErrorException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.logging.Logger;
 
@@ -114,10 +116,7 @@ final class ReserveSequencesIT {
                     connection.prepareStatement("INSERT INTO orders VALUES (NEXT VALUE FOR ids)")) {
                 insertBatch(insert, 1_000);
                 await().atMost(Duration.ofSeconds(30))
-                        .until(
-                                () ->
-                                        Numbers.of(operator, "SELECT last_value FROM ids").get(0)
-                                                > 1_800);
+                        .until(() -> lastValue() > 1_800 && IdReserves.shortestSeconds() > 0);
 
                 relay.mode(ClientRelay.Mode.CUT);
                 insertBatch(insert, 9);
@@ -243,13 +242,17 @@ final class ReserveSequencesIT {
         while (ids.size() < 1_000) {
             ids.addAll(Numbers.of(connection, draw));
         }
-        await().atMost(Duration.ofSeconds(30))
-                .until(
-                        () ->
-                                ids.addAll(Numbers.of(connection, draw))
-                                        && Numbers.of(operator, "SELECT last_value FROM ids").get(0)
-                                                > ids.get(ids.size() - 1) + 800);
+        Callable<Long> use =
+                () -> {
+                    ids.addAll(Numbers.of(connection, draw));
+                    return ids.get(ids.size() - 1);
+                };
+        await().atMost(Duration.ofSeconds(30)).until(Reserves.hold(800, use, this::lastValue));
         return ids;
+    }
+
+    private long lastValue() throws SQLException {
+        return Numbers.of(operator, "SELECT last_value FROM ids").get(0);
     }
 
     private Connection direct() throws SQLException {
