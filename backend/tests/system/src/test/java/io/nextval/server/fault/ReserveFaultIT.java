@@ -29,6 +29,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.concurrent.Callable;
 
 /** The driver's reserve of ids with the nodes of each release, and when others move its source. */
@@ -76,7 +77,7 @@ final class ReserveFaultIT {
             List<Long> ids = fill(cluster, application);
             long reserved = lastValue(cluster);
 
-            Sql.rows(cluster.url(), "SELECT setval('ids', 1000000)");
+            Sql.rows(urlOfAnotherClient(cluster), "SELECT setval('ids', 1000000)");
 
             await().pollInterval(Duration.ofMillis(100))
                     .atMost(Duration.ofSeconds(90))
@@ -89,7 +90,7 @@ final class ReserveFaultIT {
     void isDiscardedWhenAnotherClusterAnswersAtItsAddress() throws SQLException, IOException {
         TestCluster cluster = clusters.start(1);
         Sql.execute(cluster.url(), "CREATE SEQUENCE ids");
-        try (Connection application = connect(cluster)) {
+        try (Connection application = connect(cluster, "retryTimeout=5000")) {
             List<Long> ids = fill(cluster, application);
             long reserved = lastValue(cluster);
             NodeProcess node = cluster.nodes().get(0);
@@ -98,9 +99,7 @@ final class ReserveFaultIT {
             Files.move(node.address().data(), clusters.newDirectory().resolve("lost"));
             cluster.restartAll();
             // The client of the first URL would refuse the new cluster.
-            Sql.execute(
-                    cluster.url() + "?connectTimeout=9001",
-                    "CREATE SEQUENCE ids START WITH 1000001");
+            Sql.execute(urlOfAnotherClient(cluster), "CREATE SEQUENCE ids START WITH 1000001");
 
             await().pollInterval(Duration.ofMillis(100))
                     .atMost(PATIENCE)
@@ -117,10 +116,15 @@ final class ReserveFaultIT {
         }
     }
 
-    private static Connection connect(TestCluster cluster) throws SQLException {
-        String url = cluster.url();
-        return DriverManager.getConnection(
-                url + (url.contains("?") ? '&' : '?') + "reserveSequences=ids");
+    private static Connection connect(TestCluster cluster, String... settings) throws SQLException {
+        StringJoiner url = new StringJoiner("&").add(cluster.url() + "?reserveSequences=ids");
+        List.of(settings).forEach(url::add);
+        return DriverManager.getConnection(url.toString());
+    }
+
+    /** Connections with different timeouts share no client, like those of two JVMs. */
+    private static String urlOfAnotherClient(TestCluster cluster) {
+        return cluster.url() + "?connectTimeout=9001";
     }
 
     /**
