@@ -13,8 +13,8 @@ public final class Reserves {
      * {@code count}. The driver must be the only client of an ascending sequence.
      *
      * <p>The cluster shows a refill before its answer reaches the driver, and an outage can lose
-     * that answer. A reserve runs one refill at a time, so each refill proves that the previous one
-     * has arrived.
+     * that answer. A reserve runs one refill at a time, so a later refill shows that the driver has
+     * received the previous one, unless that one timed out.
      *
      * @param use uses some ids, and returns the last one
      * @param lastValue reads the sequence's last value from the cluster

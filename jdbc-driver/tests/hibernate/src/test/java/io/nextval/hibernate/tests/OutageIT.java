@@ -102,10 +102,16 @@ final class OutageIT {
     void failedRefillsCountTowardsTheTwentySeconds(Way way) throws SQLException {
         ids.create(way, "");
         Instance instance = ids.start(way);
-        ReserveIT.fillForOutage(ids, instance, 200);
+        ReserveIT.fillForOutage(ids, instance, 500);
         ids.relay().mode(Mode.CUT);
-        instance.insert(150);
-        await("the outage").pollDelay(Duration.ofSeconds(21)).atMost(PATIENCE).until(() -> true);
+        await("refills that have failed for five seconds")
+                .atMost(PATIENCE)
+                .until(
+                        () -> {
+                            instance.insert(2);
+                            return logged("WARNING .* is unavailable, .*");
+                        });
+        await("the outage").pollDelay(Duration.ofSeconds(16)).atMost(PATIENCE).until(() -> true);
 
         List<CompletableFuture<List<Long>>> requests =
                 Stream.generate(() -> insert(instance, 1_000)).limit(10).toList();

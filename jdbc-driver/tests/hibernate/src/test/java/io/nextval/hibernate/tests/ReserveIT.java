@@ -349,7 +349,7 @@ final class ReserveIT {
         return used;
     }
 
-    /** Uses at least so many ids, and then more until nearly as many are drawn ahead. */
+    /** Uses {@code count} ids, and then more until the driver has drawn nearly as many ahead. */
     private static List<Long> fill(GlobalIds ids, Instance instance, int count)
             throws SQLException {
         long before = ids.drawn();

@@ -115,6 +115,7 @@ final class ReserveSequencesIT {
             try (PreparedStatement insert =
                     connection.prepareStatement("INSERT INTO orders VALUES (NEXT VALUE FOR ids)")) {
                 insertBatch(insert, 1_000);
+                // The meter stays at zero until the refill has arrived.
                 await().atMost(Duration.ofSeconds(30))
                         .until(() -> lastValue() > 1_800 && IdReserves.shortestSeconds() > 0);
 
