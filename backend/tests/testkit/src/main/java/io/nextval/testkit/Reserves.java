@@ -9,8 +9,9 @@ public final class Reserves {
     private Reserves() {}
 
     /**
-     * Returns a condition that uses ids on each call, and is true once the driver holds more than
-     * {@code count}. The driver must be the only client of an ascending sequence.
+     * Returns a condition that uses ids on each call, and becomes true after a refill shows that
+     * the driver holds more than {@code count} ids. The driver must be the only client of an
+     * ascending sequence.
      *
      * <p>The cluster shows a refill before its answer reaches the driver, and an outage can lose
      * that answer. A reserve runs one refill at a time, so a later refill shows that the driver has

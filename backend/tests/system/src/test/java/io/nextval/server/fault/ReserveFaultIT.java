@@ -10,6 +10,7 @@ import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.Reserves;
 import io.nextval.testkit.Sql;
 import io.nextval.testkit.TestCluster;
+import io.nextval.timeouts.Timeouts;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -79,8 +80,8 @@ final class ReserveFaultIT {
 
             Sql.rows(urlOfAnotherClient(cluster), "SELECT setval('ids', 1000000)");
 
-            await().pollInterval(Duration.ofMillis(100))
-                    .atMost(Duration.ofSeconds(90))
+            Timeouts.awaitWithin(Duration.ofSeconds(70), "the discard")
+                    .pollInterval(Duration.ofMillis(100))
                     .until(() -> draw(application, 1, ids) > 1_000_000);
             assertThat(ids).isSorted().doesNotHaveDuplicates().doesNotContain(reserved);
         }
@@ -90,7 +91,7 @@ final class ReserveFaultIT {
     void isDiscardedWhenAnotherClusterAnswersAtItsAddress() throws SQLException, IOException {
         TestCluster cluster = clusters.start(1);
         Sql.execute(cluster.url(), "CREATE SEQUENCE ids");
-        try (Connection application = connect(cluster, "retryTimeout=5000")) {
+        try (Connection application = connect(cluster, "retryTimeout=10000")) {
             List<Long> ids = fill(cluster, application);
             long reserved = lastValue(cluster);
             NodeProcess node = cluster.nodes().get(0);
@@ -122,7 +123,7 @@ final class ReserveFaultIT {
         return DriverManager.getConnection(url.toString());
     }
 
-    /** Connections with different timeouts share no client, like those of two JVMs. */
+    /** A connection with another {@code connectTimeout} gets its own client, as in another JVM. */
     private static String urlOfAnotherClient(TestCluster cluster) {
         return cluster.url() + "?connectTimeout=9001";
     }

@@ -90,6 +90,7 @@ final class Server implements AutoCloseable {
 
     /** Fills the reserve, kills the cluster, and stores ten times as much as Hibernate holds. */
     void assertOutlastsAnOutage(Shop shop, TestCluster cluster) throws Exception {
+        // Both callables count from the first global id, and the margin covers rolled-back rows.
         Callable<Long> use =
                 () -> {
                     store("shop", "Parcel", 500, "commit");

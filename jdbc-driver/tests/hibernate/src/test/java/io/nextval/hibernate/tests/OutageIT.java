@@ -109,9 +109,12 @@ final class OutageIT {
                 .until(
                         () -> {
                             instance.insert(2);
-                            return logged("WARNING .* is unavailable, .*");
+                            return logged("WARNING .* is unavailable, and .* lasts about .*");
                         });
-        await("the outage").pollDelay(Duration.ofSeconds(16)).atMost(PATIENCE).until(() -> true);
+        await("the rest of the twenty seconds")
+                .pollDelay(Duration.ofSeconds(16))
+                .atMost(PATIENCE)
+                .until(() -> true);
 
         List<CompletableFuture<List<Long>>> requests =
                 Stream.generate(() -> insert(instance, 1_000)).limit(10).toList();

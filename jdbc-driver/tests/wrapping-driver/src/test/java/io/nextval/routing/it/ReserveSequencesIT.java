@@ -115,7 +115,7 @@ final class ReserveSequencesIT {
             try (PreparedStatement insert =
                     connection.prepareStatement("INSERT INTO orders VALUES (NEXT VALUE FOR ids)")) {
                 insertBatch(insert, 1_000);
-                // The meter stays at zero until the refill has arrived.
+                // Once the cluster shows the refill, the meter is zero until it arrives.
                 await().atMost(Duration.ofSeconds(30))
                         .until(() -> lastValue() > 1_800 && IdReserves.shortestSeconds() > 0);
 
