@@ -10,9 +10,10 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
  * A TCP proxy that simulates NAT. It forwards all bytes, or lets a test change or drop each reply.
@@ -21,8 +22,10 @@ public final class PortForwarder implements AutoCloseable {
     private final Target to;
     private final Way back;
     private final ServerSocket listener;
-    private final List<Socket> sockets = new CopyOnWriteArrayList<>();
-    private volatile boolean cut;
+
+    // The monitor guards these.
+    private final List<Socket> sockets = new ArrayList<>();
+    private boolean cut;
 
     /** Copies one direction of a connection until either side closes it. */
     @FunctionalInterface
@@ -80,7 +83,7 @@ public final class PortForwarder implements AutoCloseable {
     /**
      * If {@code next} is true, closes all connections, and new ones until it is called with false.
      */
-    public void cut(boolean next) {
+    public synchronized void cut(boolean next) {
         cut = next;
         if (next) {
             closeAll();
@@ -88,7 +91,7 @@ public final class PortForwarder implements AutoCloseable {
     }
 
     @Override
-    public void close() throws IOException {
+    public synchronized void close() throws IOException {
         listener.close();
         closeAll();
     }
@@ -108,19 +111,24 @@ public final class PortForwarder implements AutoCloseable {
         while (!listener.isClosed()) {
             try {
                 Socket client = listener.accept();
-                sockets.add(client);
-                if (cut) {
-                    client.close();
-                    continue;
-                }
+                admit(client);
                 Socket server = to.connect();
-                sockets.add(server);
+                admit(server);
                 daemon(() -> pass(client, server, InputStream::transferTo));
                 daemon(() -> pass(server, client, back));
             } catch (IOException e) {
-                // the test has closed it, or the server is gone
+                // the test has closed or cut it, or the server is gone
             }
         }
+    }
+
+    /** A listener that is being closed can still accept a connection, so this checks again. */
+    private synchronized void admit(Socket socket) throws IOException {
+        if (cut || listener.isClosed()) {
+            socket.close();
+            throw new SocketException("the proxy is cut or closed");
+        }
+        sockets.add(socket);
     }
 
     private static void pass(Socket from, Socket to, Way way) {
