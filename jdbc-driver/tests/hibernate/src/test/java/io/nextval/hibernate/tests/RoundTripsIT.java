@@ -1,10 +1,12 @@
 package io.nextval.hibernate.tests;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 
+import io.nextval.client.reserve.IdReserves;
 import io.nextval.server.config.Advertised;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.NodeConfig;
@@ -93,8 +95,12 @@ final class RoundTripsIT {
         assertThat(trips(LocalRow::new)).isEqualTo(new Trips(402, 0));
         assertThat(trips(LocalSingleRow::new)).isEqualTo(new Trips(10_201, 0));
 
-        // A reserve begins after a read of the catalog, and two reads are 200 ms apart. So the
-        // slow strict draws come between the two reserves.
+        // Until the driver has read the catalog in the background, it draws 50 ids at a time.
+        factory.inTransaction(session -> session.persist(new Invoice("first")));
+        await("the reserve")
+                .atMost(Duration.ofSeconds(30))
+                .until(() -> IdReserves.shortestSeconds() > 0);
+
         Trips thousands = trips(ThousandsRow::new);
         Trips strict = trips(SingleRow::new);
         for (Trips reserved : List.of(thousands, trips(() -> new Invoice("x")))) {
