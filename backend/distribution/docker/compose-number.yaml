@@ -12,7 +12,7 @@ name: nextval-number
 
 services:
   number:
-    image: nextval/nextval:0.8.0
+    image: nextval/nextval:0.9.0
     build:
       context: ..
       dockerfile: docker/Dockerfile

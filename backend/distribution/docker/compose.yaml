@@ -20,7 +20,7 @@
 # project on this machine has that name, pass `-p NAME` to every command, from the first one on. This
 # file sets no name, because an existing installation would lose its volumes and start an empty cluster.
 x-node: &node
-  image: nextval/nextval:0.8.0
+  image: nextval/nextval:0.9.0
   pull_policy: never
   restart: unless-stopped
   # The image has its own health check, which passes once every group has a leader.
