@@ -45,7 +45,7 @@ final class RealDrivers {
     static Vendor vendor(Connection opened) {
         try {
             return Vendor.ofProduct(String.valueOf(opened.getMetaData().getDatabaseProductName()));
-        } catch (SQLException e) {
+        } catch (SQLException | RuntimeException e) {
             return Vendor.OTHER; // a driver without metadata is still usable
         }
     }
@@ -88,7 +88,7 @@ final class RealDrivers {
             if (driver.acceptsURL(realUrl)) {
                 found.add(driver);
             }
-        } catch (SQLException e) {
+        } catch (SQLException | RuntimeException e) {
             // A driver that cannot parse the URL does not accept it.
         }
     }

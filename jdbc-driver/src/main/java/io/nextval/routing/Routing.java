@@ -52,9 +52,22 @@ public final class Routing {
         RoutingUrl parsed = parse(nextval, url, info);
         Router router = router(parsed, Vendor.of(parsed.realUrl())); // validates the list
         Connection real = RealDrivers.connect(parsed);
-        if (router.vendor() == Vendor.OTHER) {
-            router = router(parsed, RealDrivers.vendor(real));
+        try {
+            boolean hidden = router.vendor() == Vendor.OTHER;
+            return wrap(
+                    nextval,
+                    parsed,
+                    hidden ? router(parsed, RealDrivers.vendor(real)) : router,
+                    real);
+        } catch (SQLException | RuntimeException | Error e) {
+            try (real) {
+                throw e;
+            }
         }
+    }
+
+    private static Connection wrap(
+            ClusterDriver nextval, RoutingUrl parsed, Router router, Connection real) {
         String database = DatabaseLabel.of(parsed, router.vendor(), real);
         ListCheck check = new ListCheck(nextval, parsed, router, real, database);
         check.connected();

@@ -135,7 +135,7 @@ public final class DatabaseLabel {
         try {
             String answer = question.ask();
             return answer == null ? "" : answer;
-        } catch (SQLException | AbstractMethodError e) { // the latter from drivers before JDBC 4.1
+        } catch (SQLException | RuntimeException | AbstractMethodError e) {
             LOG.log(Level.FINE, "cannot identify the database", e);
             return "";
         }

@@ -68,7 +68,7 @@ public final class ListCheck {
         final AtomicLong dueNanos = new AtomicLong(System.nanoTime());
         final AtomicBoolean connected = new AtomicBoolean();
         final AtomicBoolean drewLocally = new AtomicBoolean();
-        volatile boolean readsCatalog = true;
+        volatile boolean readsCatalog;
         volatile boolean entriesChecked;
     }
 
@@ -151,22 +151,24 @@ public final class ListCheck {
                     database.releaseSavepoint(before);
                 }
             }
-        } catch (SQLException e) {
+        } catch (SQLException | RuntimeException e) {
             LOG.log(Level.FINE, "cannot read the column defaults of the database", e);
         }
     }
 
     private void checkColumnsAtConnect() {
+        // H2 would keep the timeout for all later statements of the connection.
+        int timeoutSeconds = router.vendor() == Vendor.H2 ? 0 : TIMEOUT_SECONDS;
         try {
             try {
-                reportColumns(LocalDraws.find(database, router, TIMEOUT_SECONDS));
+                reportColumns(LocalDraws.find(database, router, timeoutSeconds));
                 progress.readsCatalog = true;
             } finally {
                 if (!database.getAutoCommit()) {
                     database.rollback();
                 }
             }
-        } catch (SQLException e) {
+        } catch (SQLException | RuntimeException e) {
             progress.readsCatalog = false;
             LOG.info("cannot check whether column defaults draw from listed sequences: " + e);
         }
