@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.SQLTimeoutException;
 import java.sql.Statement;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -23,7 +24,9 @@ import java.util.logging.Logger;
  */
 public final class StartupProbe {
     /** A lost leader is replaced within this time. */
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(4);
+    public static final int PATIENCE_SECONDS = 4;
+
+    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
 
     /** How long the result of a probe holds. */
     private static final long VALID_NANOS = TimeUnit.SECONDS.toNanos(2);
@@ -81,6 +84,18 @@ public final class StartupProbe {
         return error != null && isOutage(error) ? error.getMessage() : null;
     }
 
+    /**
+     * Returns the reason for an outage that a step's own query has met, and spares the next steps
+     * their wait; null for any other error. The quorum may have been lost just after a probe.
+     */
+    public synchronized @Nullable String outageShownBy(SQLException error) {
+        if (!isOutage(error)) {
+            return null;
+        }
+        latest = CompletableFuture.completedFuture(new Outcome(error, System.nanoTime()));
+        return error.getMessage();
+    }
+
     /** Starts a probe, unless one is running or has just ended. */
     private synchronized CompletableFuture<Outcome> probe() {
         if (latest == null
@@ -112,6 +127,7 @@ public final class StartupProbe {
         // A data source may use another copy of the driver, which has only the SQLSTATE in common.
         boolean unanswered =
                 ClientException.unanswered(error) != null
+                        || error instanceof SQLTimeoutException
                         || (error instanceof SQLException sql
                                 && ClientException.isNoAnswer(String.valueOf(sql.getSQLState())));
         return unanswered && !WrongSetting.hasCaused(error);

@@ -4,6 +4,7 @@ import io.nextval.client.ClientException;
 import io.nextval.client.DriverVersion;
 import io.nextval.client.IdWait;
 import io.nextval.client.calls.Clients;
+import io.nextval.client.calls.GuardedChanges;
 import io.nextval.jdbc.connection.NextvalConnection;
 import io.nextval.jdbc.metadata.NextvalDatabaseMetaData;
 import io.nextval.jdbc.values.Errors;
@@ -44,13 +45,12 @@ public final class NextvalDriver implements Driver {
     static final ClusterDriver CLUSTER =
             new ClusterDriver() {
                 @Override
-                public Connection connect(
-                        String url, Properties info, String database, boolean owner)
+                public Connection connect(String url, Properties info, boolean owner)
                         throws SQLException {
                     ConnectionUrl parsed = ConnectionUrl.parse(url, info);
                     int loginSeconds = DriverManager.getLoginTimeout();
                     NextvalConnection opened = connection(parsed, lightLease(parsed, loginSeconds));
-                    opened.session().database(opened.client().database(database, owner));
+                    opened.session().guard(new GuardedChanges(opened.client(), owner));
                     return opened;
                 }
 

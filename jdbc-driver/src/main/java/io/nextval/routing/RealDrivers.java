@@ -13,14 +13,21 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Finds the database's JDBC driver in DriverManager, or else among the services of the context
  * class loader. A URL never names a driver class.
  */
 final class RealDrivers {
+    private static final int VENDORS_MAX = 1_000;
+
+    /** By the hash codes of the URLs, because those may contain passwords. */
+    private static final Map<Integer, Vendor> VENDORS = new ConcurrentHashMap<>();
+
     private RealDrivers() {}
 
     /** Connects through the first driver that accepts the URL and succeeds. */
@@ -41,12 +48,32 @@ final class RealDrivers {
         throw failure != null ? failure : none(url);
     }
 
-    /** Asks the database for its vendor, which the URL of another wrapping driver hides. */
-    static Vendor vendor(Connection opened) {
+    /**
+     * Returns the vendor, which the URL of another wrapping driver hides. Asks once for a URL, and
+     * if possible on a connection of its own: ShardingSphere would hold a connection of its pool
+     * for as long as the one that has asked is open.
+     */
+    static Vendor vendor(RoutingUrl url, Connection opened) {
+        int key = url.realUrl().hashCode();
+        Vendor vendor = VENDORS.get(key);
+        if (vendor == null) {
+            try (Connection own = connect(url)) {
+                vendor = ask(own);
+            } catch (SQLException | RuntimeException e) {
+                vendor = ask(opened);
+            }
+            if (vendor != null && VENDORS.size() < VENDORS_MAX) {
+                VENDORS.put(key, vendor);
+            }
+        }
+        return vendor == null ? Vendor.OTHER : vendor;
+    }
+
+    private static @Nullable Vendor ask(Connection opened) {
         try {
             return Vendor.ofProduct(String.valueOf(opened.getMetaData().getDatabaseProductName()));
         } catch (SQLException | RuntimeException e) {
-            return Vendor.OTHER; // a driver without metadata is still usable
+            return null; // a driver without metadata is still usable
         }
     }
 

@@ -1,10 +1,8 @@
 package io.nextval.routing;
 
-import io.nextval.routing.database.DatabaseLabel;
 import io.nextval.routing.database.ListCheck;
 import io.nextval.routing.handler.ClusterSession;
 import io.nextval.routing.handler.ConnectionHandler;
-import io.nextval.routing.handler.UsageWarnings;
 import io.nextval.routing.text.Router;
 import io.nextval.routing.text.Vendor;
 import io.nextval.routing.url.ClusterDriver;
@@ -53,27 +51,18 @@ public final class Routing {
         Router router = router(parsed, Vendor.of(parsed.realUrl())); // validates the list
         Connection real = RealDrivers.connect(parsed);
         try {
-            boolean hidden = router.vendor() == Vendor.OTHER;
-            return wrap(
-                    nextval,
-                    parsed,
-                    hidden ? router(parsed, RealDrivers.vendor(real)) : router,
-                    real);
+            if (router.vendor() == Vendor.OTHER) {
+                router = router(parsed, RealDrivers.vendor(parsed, real));
+            }
+            ListCheck check = new ListCheck(nextval, parsed, router, real);
+            check.connected(() -> RealDrivers.connect(parsed));
+            ClusterSession cluster = new ClusterSession(nextval, parsed);
+            return new ConnectionHandler(parsed, real, router, cluster, check).proxy();
         } catch (SQLException | RuntimeException | Error e) {
             try (real) {
                 throw e;
             }
         }
-    }
-
-    private static Connection wrap(
-            ClusterDriver nextval, RoutingUrl parsed, Router router, Connection real) {
-        String database = DatabaseLabel.of(parsed, router.vendor(), real);
-        ListCheck check = new ListCheck(nextval, parsed, router, real, database);
-        check.connected();
-        ClusterSession cluster = new ClusterSession(nextval, parsed, database);
-        return new ConnectionHandler(real, router, cluster, check, new UsageWarnings(parsed))
-                .proxy();
     }
 
     /** Returns the properties of both drivers, without the values of passwords. */
@@ -112,8 +101,17 @@ public final class Routing {
                 own(
                         "nextval.owner",
                         Boolean.toString(parsed.owner()),
-                        "Whether the application may drop and restart sequences that"
-                                + " applications of other databases use."));
+                        "Whether the application may move back and drop sequences that have issued numbers."));
+        all.add(
+                own(
+                        "nextval.optimizer",
+                        parsed.optimizer(),
+                        "The id optimizer of a Hibernate that runs without the driver's checks, such as pooled."));
+        all.add(
+                own(
+                        "nextval.ignoreLocalSequences",
+                        parsed.ignoreLocalSequences(),
+                        "Comma-separated names of global sequences that may repeat numbers of the database's own; * matches any characters."));
         for (DriverPropertyInfo each : cluster(nextval, parsed)) {
             each.name = "nextval." + each.name;
             all.add(each);

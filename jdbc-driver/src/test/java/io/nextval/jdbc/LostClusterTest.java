@@ -83,8 +83,7 @@ final class LostClusterTest {
     void opensTheConnectionOfAWrappingDriverWithoutANode() throws SQLException {
         assertThat(running.isValid(1)).isFalse();
         try (Connection light =
-                NextvalDriver.CLUSTER.connect(
-                        cluster.url(), new java.util.Properties(), "db/app", false)) {
+                NextvalDriver.CLUSTER.connect(cluster.url(), new java.util.Properties(), false)) {
             assertThat(light.isClosed()).isFalse();
         }
     }

@@ -18,7 +18,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Properties;
 
-/** The wrapping driver's side of a cluster that cannot tell databases apart, as it is older. */
+/** The wrapping driver's side of a cluster that is too old to protect sequences. */
 @Timeout(60)
 class OlderClusterTest {
     private final ScriptedCluster cluster = new ScriptedCluster(1);
@@ -43,13 +43,13 @@ class OlderClusterTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"drop sequence a", "select setval('a', 1, false)"})
-    void doesNotChangeASequenceThatOtherDatabasesMayUse(String sql) throws SQLException {
+    void doesNotChangeASequenceThatMayHaveIssuedNumbers(String sql) throws SQLException {
         assertThat(run(false, "select nextval('a')")).isEqualTo(1);
         assertThatThrownBy(() -> run(false, sql))
                 .hasFieldOrPropertyWithValue("SQLState", "0AX00")
                 .hasMessageContaining(
                         "was not changed, because the cluster cannot check whether"
-                                + " applications of other databases use it (syntax error")
+                                + " it has issued numbers (syntax error")
                 .hasMessageContaining("nextval.owner=true");
         assertThat(run(false, "select nextval('a')")).isEqualTo(2);
         run(true, sql);
@@ -59,8 +59,7 @@ class OlderClusterTest {
 
     private long run(boolean owner, String sql) throws SQLException {
         try (Connection connection =
-                        NextvalDriver.CLUSTER.connect(
-                                cluster.url(), new Properties(), "db", owner);
+                        NextvalDriver.CLUSTER.connect(cluster.url(), new Properties(), owner);
                 Statement statement = connection.createStatement()) {
             if (!statement.execute(sql)) {
                 return 0;

@@ -43,10 +43,8 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
@@ -61,15 +59,12 @@ public final class Client {
     private final ProgramCache programs = new ProgramCache();
     private final SequenceHandles sequences;
     private final IdentityLookup identities;
-    private final Map<DatabaseKey, DatabaseUse> databases = new ConcurrentHashMap<>();
     private final CallWindow queries = new CallWindow(ClientLimits.READS_MAX);
     private final CallWindow compilations = new CallWindow(ClientLimits.READS_MAX);
     private volatile boolean missed;
 
     /** Until this time, {@link #createEach} assumes that the cluster still has older nodes. */
     private volatile long createEachFromNanos = System.nanoTime();
-
-    private record DatabaseKey(String label, boolean owner) {}
 
     Client(ClientSettings settings) {
         this(settings, Dns.OF_THE_JVM, ClientLimits.CONNECTING_PATIENCE_NANOS);
@@ -223,7 +218,7 @@ public final class Client {
         if (reply instanceof Result result) {
             return (int) result.updateCount();
         }
-        if (reply instanceof Failure failure && DatabaseUse.isOlder(failure.sqlState())) {
+        if (reply instanceof Failure failure && GuardedChanges.isOlder(failure.sqlState())) {
             createEachFromNanos = System.nanoTime() + OLDER_NANOS;
             return 0;
         }
@@ -285,12 +280,6 @@ public final class Client {
                 new Execute(
                         -1, null, prepared.schema(), prepared.sql(), parameters, timeZone(zone));
         return new KeyCall(cluster, identities, prepared, text, deadline);
-    }
-
-    /** Returns the {@link DatabaseUse} that the connections for one database share. */
-    public DatabaseUse database(String label, boolean owner) {
-        return databases.computeIfAbsent(
-                new DatabaseKey(label, owner), key -> new DatabaseUse(this, label, owner));
     }
 
     /**

@@ -121,7 +121,7 @@ public final class IdentityLookup {
                 && result.rows().get(0).get(0) instanceof Long id
                 && result.rows().get(0).get(1) instanceof Long assigned) {
             return new SequenceIdentity(id, assigned);
-        } else if (reply instanceof Failure failure && DatabaseUse.isOlder(failure.sqlState())) {
+        } else if (reply instanceof Failure failure && GuardedChanges.isOlder(failure.sqlState())) {
             asksFromNanos = System.nanoTime() + OLDER_NANOS;
             return null;
         }

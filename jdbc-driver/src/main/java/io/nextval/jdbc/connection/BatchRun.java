@@ -111,9 +111,6 @@ final class BatchRun {
         ProgramRunner.checkMayWrite(connection.session(), program);
         beginStep();
         try {
-            for (StatementBatch.Entry draw : draws) {
-                statement.programs().announce(connection.session(), requireNonNull(draw.program()));
-            }
             BatchDraws requests =
                     new BatchDraws(
                             connection.client(), connection.session(), draws, statement.deadline);
@@ -185,7 +182,6 @@ final class BatchRun {
         ProgramRunner.checkMayWrite(connection.session(), programs.get(0));
         beginStep();
         try {
-            statement.programs().announce(connection.session(), programs.get(0));
             List<KeyOutcome> outcomes =
                     connection
                             .client()
@@ -204,8 +200,6 @@ final class BatchRun {
                 }
             }
             return from + outcomes.size();
-        } catch (ClientException e) {
-            throw statement.translated(NamePositions.placed(e, programs.get(0)));
         } finally {
             statement.end();
         }

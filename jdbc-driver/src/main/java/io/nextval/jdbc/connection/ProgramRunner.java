@@ -4,7 +4,7 @@ import io.nextval.client.ClientException;
 import io.nextval.client.Deadline;
 import io.nextval.client.IdWait;
 import io.nextval.client.calls.Client;
-import io.nextval.client.calls.DatabaseUse;
+import io.nextval.client.calls.GuardedChanges;
 import io.nextval.client.calls.PreparedProgram;
 import io.nextval.client.cluster.Cluster;
 import io.nextval.client.reserve.GeneratorDraw;
@@ -20,6 +20,8 @@ import io.nextval.jdbc.rows.SessionActions;
 import io.nextval.jdbc.rows.SessionRename;
 import io.nextval.jdbc.rows.SteppedRows;
 import io.nextval.jdbc.values.Errors;
+import io.nextval.routing.text.SequenceCommand;
+import io.nextval.routing.text.SqlText;
 import io.nextval.wire.Granted;
 import io.nextval.wire.Notice;
 import io.nextval.wire.Result;
@@ -33,6 +35,7 @@ import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 
 /** Runs programs for a statement, which gets their results. */
 final class ProgramRunner {
@@ -97,7 +100,6 @@ final class ProgramRunner {
         Client client = connection.client();
         Session session = connection.session();
         checkMayWrite(session, program);
-        announce(session, program);
         SequenceHandle sequence = program.sequences().get(0);
         GeneratorDraw generator = GeneratorDraw.current();
         Granted drawn =
@@ -122,7 +124,6 @@ final class ProgramRunner {
         @Nullable Object[] values = granted ? parameters : parameters.clone();
         Evaluation rows = new Evaluation(connection.client(), session, program, values);
         checkMayWrite(session, program);
-        announce(session, program);
         try {
             if (granted) {
                 Rows drawn = GrantedRows.draw(rows, statement.maxRows(), deadline);
@@ -155,7 +156,6 @@ final class ProgramRunner {
             throws SQLException, ClientException {
         if (program.isDrawnByServer()) {
             checkMayWrite(connection.session(), program);
-            announce(connection.session(), program);
         }
         take(ask(program, parameters));
     }
@@ -175,12 +175,16 @@ final class ProgramRunner {
                                 connection.client().identities(),
                                 deadline)
                         : null;
-        DatabaseUse database = session.database();
+        GuardedChanges guard = session.guard();
         Result answer =
-                database == null
+                guard == null
                         ? ask(program, parameters)
-                        : database.execute(
-                                program, Arrays.asList(parameters), session.zone(), deadline);
+                        : guard.execute(
+                                program,
+                                changedBy(program, session),
+                                Arrays.asList(parameters),
+                                session.zone(),
+                                deadline);
         List<SequenceRef> sequences = program.program().sequences();
         if (rename == null) {
             sequences.forEach(session.numbers()::forget);
@@ -198,6 +202,17 @@ final class ProgramRunner {
         take(answer);
     }
 
+    /** Returns the sequences of a command. The plan of CREATE and ALTER has only their slot. */
+    private static List<SequenceRef> changedBy(PreparedProgram command, Session session) {
+        List<SequenceRef> planned = command.program().sequences();
+        SqlText.Name name = planned.isEmpty() ? SequenceCommand.subject(command.sql()) : null;
+        if (name == null) {
+            return planned;
+        }
+        String schema = Objects.requireNonNullElse(name.qualifier(), session.schema());
+        return List.of(new SequenceRef(schema, name.name(), command.program().slot()));
+    }
+
     private void warnInBlock(String tag, int statements) {
         if (connection.session().inBlock()) {
             String text = tag + " takes effect at once and is not undone by ROLLBACK";
@@ -208,7 +223,7 @@ final class ProgramRunner {
     /** Whether CREATE SEQUENCE needs nothing of the session but its schema. */
     boolean mayCreateEach() {
         Session session = connection.session();
-        return !session.readOnly() && !session.searches() && session.database() == null;
+        return !session.readOnly() && !session.searches() && session.guard() == null;
     }
 
     /** Executes CREATE SEQUENCE statements, see {@link Client#createEach}. */
@@ -231,22 +246,6 @@ final class ProgramRunner {
         String write = program.firstWrite();
         if (write != null && session.readOnly()) {
             throw Errors.readOnly(write);
-        }
-    }
-
-    /** Tells the cluster which database the numbers are for, before the draw. */
-    void announce(Session session, PreparedProgram program) throws SQLException, ClientException {
-        DatabaseUse database = session.database();
-        if (database != null && program.firstWrite() != null) {
-            GeneratorDraw generator = GeneratorDraw.current();
-            boolean reserved =
-                    (generator == null || program.shape() != PreparedProgram.Shape.ONE_VALUE)
-                            ? session.usesReserve(connection.client(), program)
-                            : generator.usesReserve(
-                                    connection.client(),
-                                    program.sequences().get(0),
-                                    connection.settings().reserve());
-            database.announce(program.program().sequences(), reserved, deadline);
         }
     }
 

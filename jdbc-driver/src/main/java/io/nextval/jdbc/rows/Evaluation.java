@@ -3,7 +3,7 @@ package io.nextval.jdbc.rows;
 import io.nextval.client.ClientException;
 import io.nextval.client.Deadline;
 import io.nextval.client.calls.Client;
-import io.nextval.client.calls.DatabaseUse;
+import io.nextval.client.calls.GuardedChanges;
 import io.nextval.client.calls.PreparedProgram;
 import io.nextval.client.sequences.SequenceHandle;
 import io.nextval.client.sequences.SequenceIdentity;
@@ -422,13 +422,13 @@ public final class Evaluation {
             return null;
         }
         SequenceHandle sequence = handle(index);
-        DatabaseUse database = session.database();
+        GuardedChanges guard = session.guard();
         SetOutcome outcome;
         try {
             outcome =
-                    database == null
+                    guard == null
                             ? client.setValue(sequence, number, isCalled, deadline)
-                            : database.setValue(sequence, ref(index), number, isCalled, deadline);
+                            : guard.setValue(sequence, ref(index), number, isCalled, deadline);
         } catch (ClientException e) {
             throw progress.explain(e);
         } finally {

@@ -3,7 +3,7 @@ package io.nextval.jdbc.rows;
 import io.nextval.client.ClientException;
 import io.nextval.client.Deadline;
 import io.nextval.client.calls.Client;
-import io.nextval.client.calls.DatabaseUse;
+import io.nextval.client.calls.GuardedChanges;
 import io.nextval.client.calls.PreparedProgram;
 import io.nextval.client.reserve.IdReserve;
 import io.nextval.client.reserve.IdReserves;
@@ -44,7 +44,7 @@ public final class Session {
     private final Map<SessionVariable, String> set = new EnumMap<>(SessionVariable.class);
     private final Map<SessionVariable, String> defaults = new EnumMap<>(SessionVariable.class);
     private final Map<SessionVariable, String> ofTransaction = new EnumMap<>(SessionVariable.class);
-    private volatile @Nullable DatabaseUse database;
+    private volatile @Nullable GuardedChanges guard;
     private volatile @Nullable String standsFor;
     private volatile List<String> path;
     private volatile String schema;
@@ -116,13 +116,13 @@ public final class Session {
         return numbers;
     }
 
-    /** The database that the application has beside the cluster; null for a direct connection. */
-    public @Nullable DatabaseUse database() {
-        return database;
+    /** Sends the changes of a wrapping URL; null for a direct connection. */
+    public @Nullable GuardedChanges guard() {
+        return guard;
     }
 
-    public void database(DatabaseUse use) {
-        database = use;
+    public void guard(GuardedChanges changes) {
+        guard = changes;
     }
 
     /**

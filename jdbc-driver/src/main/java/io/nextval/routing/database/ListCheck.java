@@ -18,7 +18,6 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
-import java.sql.Savepoint;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -70,38 +69,56 @@ public final class ListCheck {
         final AtomicBoolean drewLocally = new AtomicBoolean();
         volatile boolean readsCatalog;
         volatile boolean entriesChecked;
+
+        Progress(boolean direct) {
+            readsCatalog = direct; // another wrapper must prove it
+        }
     }
 
     private final ClusterDriver driver;
     private final RoutingUrl url;
     private final Router router;
     private final Connection database;
-    private final String label;
     private final Progress progress;
     private final List<String> warnings = new CopyOnWriteArrayList<>();
     private volatile CountDownLatch columnsChecked = new CountDownLatch(0);
 
-    public ListCheck(
-            ClusterDriver driver,
-            RoutingUrl url,
-            Router router,
-            Connection database,
-            String label) {
+    public ListCheck(ClusterDriver driver, RoutingUrl url, Router router, Connection database) {
         this.driver = driver;
         this.url = url;
         this.router = router;
         this.database = database;
-        this.label = label;
         if (BY_URL.size() >= URLS_MAX) {
             BY_URL.clear();
         }
         int key =
                 List.of(url.realUrl(), url.clusterUrl(), url.schema(), url.sequences()).hashCode();
-        this.progress = BY_URL.computeIfAbsent(key, unseen -> new Progress());
+        this.progress = BY_URL.computeIfAbsent(key, unseen -> new Progress(isDirect()));
     }
 
-    /** Runs the checks that are due, before the application gets the connection. */
-    public void connected() {
+    /** Opens a connection to the database. */
+    public interface Opener {
+        Connection open() throws SQLException;
+    }
+
+    private boolean isDirect() {
+        return router.vendor() == router.naming();
+    }
+
+    /**
+     * Returns whether the database has accepted the driver's query of its catalog. If not, further
+     * queries could harm the application's transaction.
+     */
+    public boolean readsCatalog() {
+        return progress.readsCatalog;
+    }
+
+    /**
+     * Runs the checks that are due, before the application gets the connection.
+     *
+     * @param another is used behind another wrapper, which might keep resources for a connection
+     */
+    public void connected(Opener another) {
         long due = progress.dueNanos.get();
         long now = System.nanoTime();
         if (now - due < 0 || !progress.dueNanos.compareAndSet(due, now + AGAIN_NANOS)) {
@@ -119,7 +136,7 @@ public final class ListCheck {
                     List.of(url.sequences()),
                     ". List such a sequence without its database, and set nextval.schema");
         }
-        checkColumnsAtConnect();
+        checkColumnsAtConnect(another);
         CountDownLatch done = checkEntriesLater(false);
         try {
             if (!progress.connected.getAndSet(true)
@@ -142,35 +159,31 @@ public final class ListCheck {
     /** Checks the columns in the middle of the application's work, and keeps its transaction. */
     public void checkColumns() {
         try {
-            Savepoint before = database.getAutoCommit() ? null : database.setSavepoint();
-            try {
-                reportColumns(LocalDraws.find(database, router, 0));
-            } finally {
-                if (before != null) {
-                    database.rollback(before);
-                    database.releaseSavepoint(before);
-                }
-            }
+            reportColumns(
+                    requireNonNull(
+                            Savepoints.around(
+                                    database, () -> LocalDraws.find(database, router, 0))));
         } catch (SQLException | RuntimeException e) {
             LOG.log(Level.FINE, "cannot read the column defaults of the database", e);
         }
     }
 
-    private void checkColumnsAtConnect() {
+    private void checkColumnsAtConnect(Opener another) {
         // H2 would keep the timeout for all later statements of the connection.
         int timeoutSeconds = router.vendor() == Vendor.H2 ? 0 : TIMEOUT_SECONDS;
-        try {
+        try (Connection own = isDirect() ? null : another.open()) {
+            Connection asked = own == null ? database : own;
             try {
-                reportColumns(LocalDraws.find(database, router, timeoutSeconds));
+                reportColumns(LocalDraws.find(asked, router, timeoutSeconds));
                 progress.readsCatalog = true;
             } finally {
-                if (!database.getAutoCommit()) {
-                    database.rollback();
+                if (!asked.getAutoCommit()) {
+                    asked.rollback();
                 }
             }
         } catch (SQLException | RuntimeException e) {
             progress.readsCatalog = false;
-            LOG.info("cannot check whether column defaults draw from listed sequences: " + e);
+            LOG.info("cannot check whether the database draws from listed sequences itself: " + e);
         }
     }
 
@@ -263,8 +276,7 @@ public final class ListCheck {
                         + (oneSchema ? " WHERE \"schema\" = ?" : "");
         List<GlobalName> sequences = new ArrayList<>();
         try (Connection cluster =
-                        driver.connect(
-                                url.clusterUrl(), url.clusterProperties(), label, url.owner());
+                        driver.connect(url.clusterUrl(), url.clusterProperties(), url.owner());
                 PreparedStatement query = cluster.prepareStatement(sql)) {
             query.setMaxRows(SEQUENCES_MAX);
             if (oneSchema) {

@@ -160,13 +160,10 @@ final class ChosenHandler extends StatementHandler {
 
     private ResultSet merged(Route.Merged merged) throws Throwable {
         ResultSet own = merged.localSql() == null ? null : prepared.executeQuery();
-        String outage = own != null && isReadByHibernate() ? connection.outage() : null;
+        boolean optional = own != null && isReadByHibernate();
+        String outage = optional ? connection.outage() : null;
         if (outage != null) {
-            StartListener listener = StartListener.OF_THREAD.get();
-            if (listener != null) {
-                listener.clusterIsUnavailable(connection, outage);
-            }
-            return MergedRows.of(own, null, connection.view(Set.of()));
+            return withoutCluster(own, outage);
         }
         try {
             PreparedStatement statement =
@@ -175,6 +172,9 @@ final class ChosenHandler extends StatementHandler {
                             PreparedStatement.class,
                             new Route.ToCluster(merged.clusterSql(), false));
             other = statement;
+            if (optional) {
+                statement.setQueryTimeout(connection.cluster().patienceSeconds());
+            }
             boolean same = merged.clusterSql().equals(merged.localSql());
             if (same) {
                 row.replay(statement);
@@ -186,8 +186,20 @@ final class ChosenHandler extends StatementHandler {
             if (own != null && merged.fallback() && unreadable) {
                 return own;
             }
-            throw e;
+            outage = optional ? connection.cluster().outageShownBy(e) : null;
+            if (outage == null) {
+                throw e;
+            }
+            return withoutCluster(own, outage);
         }
+    }
+
+    private ResultSet withoutCluster(@Nullable ResultSet own, String outage) throws SQLException {
+        StartListener listener = StartListener.OF_THREAD.get();
+        if (listener != null) {
+            listener.clusterIsUnavailable(connection, outage);
+        }
+        return MergedRows.of(own, null, connection.view(Set.of()));
     }
 
     /**

@@ -1,5 +1,7 @@
 package io.nextval.routing.handler;
 
+import io.nextval.routing.text.NamedSequence;
+import io.nextval.routing.text.NewSequence;
 import io.nextval.routing.text.Route;
 import io.nextval.routing.url.RoutingErrors;
 
@@ -15,11 +17,13 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /** A prepared statement that the cluster runs. */
-final class ClusterHandler extends Handler {
+final class ClusterHandler extends Handler implements Interruptible {
     private final ConnectionHandler connection;
     private final PreparedStatement real;
     private final boolean draws;
     private final String sql;
+    private final Route.ToCluster route;
+    private volatile @Nullable PreparedStatement checking;
 
     private ClusterHandler(
             ConnectionHandler connection, PreparedStatement real, Route.ToCluster route) {
@@ -27,6 +31,7 @@ final class ClusterHandler extends Handler {
         this.real = real;
         this.draws = route.draws();
         this.sql = route.sql();
+        this.route = route;
     }
 
     static PreparedStatement of(
@@ -63,6 +68,12 @@ final class ClusterHandler extends Handler {
                             + name
                             + " is not supported for a global sequence; use getResultSet");
         }
+        PreparedStatement running = checking;
+        if (name.equals("cancel") && running != null) {
+            running.cancel();
+        } else if (name.startsWith("execute")) {
+            check();
+        }
         try {
             // A setter may have to compile the text.
             Object result =
@@ -80,6 +91,9 @@ final class ClusterHandler extends Handler {
             if (draws && name.startsWith("execute")) {
                 connection.cluster().drewLast(true);
             }
+            if (name.startsWith("execute")) {
+                route.drawn().forEach(connection.locals()::drew);
+            }
             return ResultHandler.wrap(result, (PreparedStatement) proxy);
         } catch (SQLException e) {
             if (draws
@@ -90,5 +104,29 @@ final class ClusterHandler extends Handler {
             }
             throw RoutingErrors.ofCluster(e);
         }
+    }
+
+    /** Refuses a statement that would lead to repeated numbers. */
+    private void check() throws SQLException {
+        NewSequence created = route.created();
+        if (created != null) {
+            connection.locals().beforeCreate(created, this);
+        }
+        for (NamedSequence sequence : route.drawn()) {
+            connection.locals().beforeDraw(sequence, this);
+            connection.optimizers().beforeDraw(sql, sequence.global(), this);
+        }
+    }
+
+    @Override
+    public PreparedStatement started(PreparedStatement statement) throws SQLException {
+        statement.setQueryTimeout(real.getQueryTimeout());
+        checking = statement;
+        return statement;
+    }
+
+    @Override
+    public void ended() {
+        checking = null;
     }
 }

@@ -1,6 +1,10 @@
 package io.nextval.routing.handler;
 
+import io.nextval.client.ClientException;
 import io.nextval.client.IdWait;
+import io.nextval.client.LogText;
+import io.nextval.client.StartupProbe;
+import io.nextval.client.sequences.SequencePosition;
 import io.nextval.routing.url.ClusterDriver;
 import io.nextval.routing.url.GlobalName;
 import io.nextval.routing.url.RoutingErrors;
@@ -12,22 +16,27 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.logging.Logger;
 
 /**
  * The cluster side of a wrapped connection: a lightweight Nextval session that opens on first use.
  * Its errors are translated so that a pool keeps the database connection.
  */
 public final class ClusterSession {
+    private static final Logger LOG = Logger.getLogger("io.nextval.routing");
     private static final int DRAWN_MAX = 100_000;
+    private static final int OPTIONAL_SECONDS = 2;
     private static final String SEVERAL = " FROM generate_series(1, ?)";
 
     private final ClusterDriver driver;
     private final RoutingUrl url;
-    private final String database;
     private final SharedCluster shared;
     private final AtomicBoolean left = new AtomicBoolean();
     private final ReentrantLock opening = new ReentrantLock();
@@ -37,14 +46,10 @@ public final class ClusterSession {
     private volatile boolean readOnly;
     private volatile int networkTimeoutMillis = -1;
 
-    /**
-     * @param database the label of the wrapped database
-     */
-    public ClusterSession(ClusterDriver driver, RoutingUrl url, String database) {
+    public ClusterSession(ClusterDriver driver, RoutingUrl url) {
         this.driver = driver;
         this.url = url;
-        this.database = database;
-        this.shared = SharedCluster.join(driver, url, database);
+        this.shared = SharedCluster.join(driver, url);
     }
 
     /** Runs calls that draw with this text, while the thread holds its database connection. */
@@ -54,6 +59,79 @@ public final class ClusterSession {
 
     @Nullable String outage() {
         return shared.outage();
+    }
+
+    @Nullable String outageShownBy(SQLException error) {
+        return shared.outageShownBy(error);
+    }
+
+    /** Returns how long a query of an application's start may wait; 0 for no limit. */
+    int patienceSeconds() {
+        return shared.isRemote() ? StartupProbe.PATIENCE_SECONDS : 0;
+    }
+
+    Set<Object> claims() {
+        return shared.claims();
+    }
+
+    void drew(GlobalName sequence) {
+        shared.drawn().add(sequence);
+    }
+
+    /**
+     * Returns the position of a sequence, for a check before its first draw; null if the sequence
+     * is missing. In an outage, this fails as the draw would. But if the JVM may hold values of the
+     * sequence, the draw needs no cluster, so this gives up soon.
+     */
+    @Nullable SequencePosition position(GlobalName sequence, Interruptible by) throws SQLException {
+        boolean optional = shared.drawn().contains(sequence);
+        try {
+            return drawing(SequencePosition.QUERY, () -> askPosition(sequence, optional, by))
+                    .orElse(null);
+        } catch (SQLException e) {
+            boolean waited =
+                    ClientException.unanswered(e) != null || "57014".equals(e.getSQLState());
+            if (waited && !optional) {
+                throw RoutingErrors.ofCluster(e);
+            }
+            LOG.info(LogText.oneLine("cannot check the sequence " + sequence + ": " + e));
+            return SequencePosition.UNKNOWN;
+        }
+    }
+
+    private Optional<SequencePosition> askPosition(
+            GlobalName sequence, boolean optional, Interruptible by) throws SQLException {
+        try (PreparedStatement query =
+                by.started(open().prepareStatement(SequencePosition.QUERY))) {
+            if (optional) {
+                query.setQueryTimeout(OPTIONAL_SECONDS);
+            }
+            query.setString(1, sequence.schema());
+            query.setString(2, sequence.name());
+            try (ResultSet row = query.executeQuery()) {
+                if (!row.next()) {
+                    return Optional.empty();
+                }
+                List<@Nullable Object> values = new ArrayList<>();
+                for (int i = 1; i <= row.getMetaData().getColumnCount(); i++) {
+                    values.add(row.getObject(i));
+                }
+                return Optional.of(SequencePosition.of(values, query.getWarnings() == null));
+            }
+        } finally {
+            by.ended();
+        }
+    }
+
+    /** Runs a command that a draw depends on. */
+    void execute(String sql, Interruptible by) throws SQLException {
+        try (PreparedStatement statement = by.started(open().prepareStatement(sql))) {
+            boolean unused = drawing(sql, statement::execute);
+        } catch (SQLException e) {
+            throw RoutingErrors.ofCluster(e);
+        } finally {
+            by.ended();
+        }
     }
 
     Connection open() throws SQLException {
@@ -81,8 +159,7 @@ public final class ClusterSession {
     private Connection connect() throws SQLException {
         try {
             Connection opened =
-                    driver.connect(
-                            url.clusterUrl(), url.clusterProperties(), database, url.owner());
+                    driver.connect(url.clusterUrl(), url.clusterProperties(), url.owner());
             shared.keepTheClient();
             if (readOnly) {
                 opened.setReadOnly(true);
@@ -100,7 +177,7 @@ public final class ClusterSession {
      * Draws {@code count} numbers, in one round trip per 100,000. For a reserve, it uses the
      * statement that is already compiled, because compiling fails during an outage.
      */
-    long[] next(GlobalName sequence, int count, Interruptible by) throws SQLException {
+    long[] next(GlobalName sequence, int count, DrawingStatement by) throws SQLException {
         String one = "SELECT nextval(" + sequence.literal() + ')';
         return drawing(one, () -> next(one, count, isOneByOne(sequence, one, count), by));
     }
@@ -110,7 +187,7 @@ public final class ClusterSession {
                 || (count == 1 && !driver.servesFromReserve(open(), sequence, one + SEVERAL));
     }
 
-    private long[] next(String one, int count, boolean oneByOne, Interruptible by)
+    private long[] next(String one, int count, boolean oneByOne, DrawingStatement by)
             throws SQLException {
         long[] numbers = new long[count];
         int done = 0;

@@ -13,6 +13,7 @@ import io.nextval.routing.url.GlobalName;
 import io.nextval.routing.url.GlobalSequences;
 import io.nextval.routing.url.ListedNames;
 import io.nextval.routing.url.RoutingErrors;
+import io.nextval.routing.url.RoutingUrl;
 
 import org.jspecify.annotations.Nullable;
 
@@ -40,15 +41,21 @@ public final class ConnectionHandler extends Handler implements GlobalSequences 
     private final Connection proxy;
     private final ListCheck check;
     private final UsageWarnings usage;
+    private final @Nullable ListedNames unordered;
+    private final LocalSequenceCheck locals;
+    private final OptimizerCheck optimizers;
 
     public ConnectionHandler(
+            RoutingUrl url,
             Connection real,
             Router router,
             ClusterSession cluster,
-            ListCheck check,
-            UsageWarnings usage) {
+            ListCheck check) {
         this.check = check;
-        this.usage = usage;
+        this.usage = new UsageWarnings(url);
+        this.unordered = url.unordered();
+        this.locals = new LocalSequenceCheck(this, url);
+        this.optimizers = new OptimizerCheck(cluster, url.optimizer());
         this.real = real;
         this.router = router;
         this.cluster = cluster;
@@ -72,6 +79,14 @@ public final class ConnectionHandler extends Handler implements GlobalSequences 
 
     ClusterSession cluster() {
         return cluster;
+    }
+
+    LocalSequenceCheck locals() {
+        return locals;
+    }
+
+    OptimizerCheck optimizers() {
+        return optimizers;
     }
 
     ListCheck check() {
@@ -102,7 +117,19 @@ public final class ConnectionHandler extends Handler implements GlobalSequences 
                         && !router.in("*").route(sql, tables).equals(route);
         Route chosen = depends ? router.in(schema()).route(sql, tables) : route;
         usage.inspect(sql, chosen);
-        return chosen;
+        return chosen instanceof Route.WithNumbers numbered ? inOrder(numbered) : chosen;
+    }
+
+    /** Refuses a draw in a SET clause, unless the URL gives up the order of its sequence. */
+    private Route inOrder(Route.WithNumbers numbered) {
+        for (GlobalName sequence : numbered.text().updating()) {
+            if (unordered == null || unordered.find(sequence.schema(), sequence.name()) == null) {
+                return new Route.Refused(
+                        "the global sequence %s is not supported in a SET clause, because the driver draws before the database locks the row, so a later update could store a lower number; lock the row with SELECT … FOR UPDATE, draw the number, and bind it. If its order does not matter, name the sequence in nextval.reserveSequences"
+                                .formatted(sequence));
+            }
+        }
+        return numbered;
     }
 
     /** Returns the listed names for this session's current schema. */
@@ -173,6 +200,11 @@ public final class ConnectionHandler extends Handler implements GlobalSequences 
                 if (router.naming() == Vendor.POSTGRESQL) {
                     cluster.setReadOnly(Boolean.TRUE.equals(first(args)));
                 }
+                return null;
+            }
+            case "setSchema", "setCatalog" -> {
+                call(real, method, args);
+                locals.entered(String.valueOf(first(args)));
                 return null;
             }
             case "setNetworkTimeout" -> {

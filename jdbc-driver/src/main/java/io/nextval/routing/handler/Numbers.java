@@ -22,7 +22,7 @@ final class Numbers {
      *
      * @return the values, indexed by row and then by call
      */
-    static long[][] draw(NumberedText text, int rows, ClusterSession cluster, Interruptible by)
+    static long[][] draw(NumberedText text, int rows, ClusterSession cluster, DrawingStatement by)
             throws SQLException {
         List<NumberedText.Place> numbers = text.numbers();
         Map<GlobalName, Integer> wanted = new LinkedHashMap<>();
@@ -80,7 +80,8 @@ final class Numbers {
         private final Map<GlobalName, Long> current = new HashMap<>();
         private long last;
 
-        Session(NumberedText text, ClusterSession cluster, Interruptible by) throws SQLException {
+        Session(NumberedText text, ClusterSession cluster, DrawingStatement by)
+                throws SQLException {
             List<NumberedText.Place> numbers = text.numbers();
             boolean drawn = false;
             for (int i = 0; i < numbers.size(); i++) {

@@ -2,6 +2,7 @@ package io.nextval.routing.handler;
 
 import io.nextval.client.StartupProbe;
 import io.nextval.routing.url.ClusterDriver;
+import io.nextval.routing.url.GlobalName;
 import io.nextval.routing.url.RoutingUrl;
 
 import org.jspecify.annotations.Nullable;
@@ -41,6 +42,8 @@ final class SharedCluster {
     private final Key key;
     private final Opener opener;
     private final StartupProbe probe;
+    private final Set<GlobalName> drawn = ConcurrentHashMap.newKeySet();
+    private final Set<Object> claims = ConcurrentHashMap.newKeySet();
     private int connections;
     private volatile @Nullable Connection kept;
 
@@ -63,11 +66,9 @@ final class SharedCluster {
      * Counts a wrapped connection, until its one call of {@link #leave}. The JVM's first one
      * connects in the background, so that a wrong setting shows before the first draw.
      */
-    static SharedCluster join(ClusterDriver driver, RoutingUrl url, String database) {
+    static SharedCluster join(ClusterDriver driver, RoutingUrl url) {
         Opener opener =
-                () ->
-                        driver.connect(
-                                url.clusterUrl(), url.clusterProperties(), database, url.owner());
+                () -> driver.connect(url.clusterUrl(), url.clusterProperties(), url.owner());
         SharedCluster shared;
         synchronized (ALL) {
             shared =
@@ -117,8 +118,23 @@ final class SharedCluster {
         return isRemote() ? probe.outage() : null;
     }
 
+    /** See {@link StartupProbe#outageShownBy}. */
+    @Nullable String outageShownBy(SQLException error) {
+        return isRemote() ? probe.outageShownBy(error) : null;
+    }
+
+    /** The sequences that these connections have drawn from, and so may hold values of. */
+    Set<GlobalName> drawn() {
+        return drawn;
+    }
+
+    /** The claims that {@link OptimizerCheck} need not repeat. */
+    Set<Object> claims() {
+        return claims;
+    }
+
     /** A node in this JVM may be slow to start, but is not down, and starts on first use. */
-    private boolean isRemote() {
+    boolean isRemote() {
         return key.url().startsWith("jdbc:nextval://");
     }
 }

@@ -1,5 +1,6 @@
 package io.nextval.routing.handler;
 
+import io.nextval.routing.text.NamedSequence;
 import io.nextval.routing.text.NumberedText;
 import io.nextval.routing.text.Route;
 import io.nextval.routing.url.RoutingErrors;
@@ -17,7 +18,7 @@ import java.sql.Statement;
  * The application's statement. Each SQL string is routed either to the database, with drawn numbers
  * inserted where needed, or to a cluster statement, which then supplies the results.
  */
-class StatementHandler extends Handler implements Interruptible {
+class StatementHandler extends Handler implements DrawingStatement {
     final ConnectionHandler connection;
     private final Statement real;
     private final Statement proxy;
@@ -181,7 +182,12 @@ class StatementHandler extends Handler implements Interruptible {
     /** Draws numbers whose warnings belong to a later execution. */
     private long[][] drawAhead(NumberedText text, int rows) throws SQLException {
         connection.functions().check(text, connection.real());
-        return Numbers.draw(text, rows, connection.cluster(), this);
+        for (NamedSequence sequence : text.drawn()) {
+            connection.locals().beforeDraw(sequence, this);
+        }
+        long[][] numbers = Numbers.draw(text, rows, connection.cluster(), this);
+        text.drawn().forEach(connection.locals()::drew);
+        return numbers;
     }
 
     /** Runs a statement, under a {@link RowGuard} if it must change at most one row. */

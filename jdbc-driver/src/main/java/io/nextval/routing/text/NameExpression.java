@@ -35,7 +35,7 @@ final class NameExpression {
             return names.text(name);
         }
         return expression.parameter > 0 && name.equals("*")
-                ? new Named(null, false, expression.parameter)
+                ? new Named(null, false, expression.parameter, null)
                 : names.like(name);
     }
 

@@ -32,7 +32,9 @@ public final class NameResolver {
             return listed.mayBe("*") ? Named.UNCLEAR : Named.LOCAL; // an OID
         }
         SqlText.Name name = NameText.read(text, vendor, naming);
-        return name == null ? Named.LOCAL : Named.of(listed.find(name.qualifier(), name.name()));
+        return name == null
+                ? Named.LOCAL
+                : Named.of(name.qualifier(), listed.find(name.qualifier(), name.name()));
     }
 
     private static boolean isNumber(String text) {
@@ -45,7 +47,7 @@ public final class NameResolver {
     }
 
     Named identifier(@Nullable String qualifier, String name) {
-        return Named.of(listed.find(qualifier, name));
+        return Named.of(qualifier, listed.find(qualifier, name));
     }
 
     /**

@@ -16,6 +16,7 @@ import java.util.Set;
  * @param marker {@code ?}, or the prefix of a named parameter
  * @param userPositions the 1-based index in {@link #prepared()} of each application parameter
  * @param oneRow whether the statement must change at most one row
+ * @param drawn the sequences from which it takes new numbers
  * @param updating the sequences whose numbers go into an existing row
  * @param beside the functions next to the calls, none of which may return several rows
  */
@@ -25,6 +26,7 @@ public record NumberedText(
         String marker,
         List<Integer> userPositions,
         boolean oneRow,
+        List<NamedSequence> drawn,
         Set<GlobalName> updating,
         Set<String> beside) {
     /**
@@ -71,7 +73,10 @@ public record NumberedText(
             }
         }
         pieces.add(after + splice.rest());
-        return new NumberedText(pieces, numbers, marker(sql), users, oneRow, updating, beside);
+        List<NamedSequence> drawn =
+                SequenceCall.drawn(sql, numbers.stream().map(Place::call).toList());
+        return new NumberedText(
+                pieces, numbers, marker(sql), users, oneRow, drawn, updating, beside);
     }
 
     /** Uses named parameters if the statement does, to avoid mixing both kinds in Oracle. */

@@ -20,8 +20,16 @@ public sealed interface Route {
      * The cluster executes {@code sql}.
      *
      * @param draws whether it draws or sets a number
+     * @param drawn the sequences from which it takes new numbers
+     * @param created the sequence that it creates, or null
      */
-    record ToCluster(String sql, boolean draws) implements Route {}
+    record ToCluster(
+            String sql, boolean draws, List<NamedSequence> drawn, @Nullable NewSequence created)
+            implements Route {
+        public ToCluster(String sql, boolean draws) {
+            this(sql, draws, List.of(), null);
+        }
+    }
 
     /** The statement goes to the side from which this connection last drew. */
     record LastDrawn(String clusterSql) implements Route {}

@@ -4,6 +4,10 @@ import io.nextval.routing.url.GlobalName;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
 /**
  * A sequence call in a statement, from its first to its last token.
  *
@@ -14,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record SequenceCall(
         Kind kind, int first, int last, Named name, boolean standardForm, int arguments) {
+    private static final Set<String> DRAWING = Set.of("nextval", "number_for", "nextcode");
+
     public enum Kind {
         NEXT,
         CURRENT,
@@ -46,6 +52,22 @@ public record SequenceCall(
     /** The name of the function in a call of the form {@code f(…)} or {@code pg_catalog.f(…)}. */
     String function(SqlText sql) {
         return sql.identifier(sql.isSymbol(first + 1, ".") ? first + 2 : first);
+    }
+
+    /** Returns the global sequences from which these calls may take a new number. */
+    static List<NamedSequence> drawn(SqlText sql, List<SequenceCall> calls) {
+        Set<NamedSequence> drawn = new LinkedHashSet<>();
+        for (SequenceCall call : calls) {
+            GlobalName sequence = call.sequence();
+            boolean draws =
+                    call.kind == Kind.NEXT
+                            || (call.kind == Kind.CLUSTER_ONLY
+                                    && DRAWING.contains(call.function(sql)));
+            if (sequence != null && draws) {
+                drawn.add(new NamedSequence(call.name.qualifier(), sequence));
+            }
+        }
+        return List.copyOf(drawn);
     }
 
     boolean isListed() {

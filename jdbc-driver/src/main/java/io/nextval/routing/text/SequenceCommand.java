@@ -13,7 +13,7 @@ import java.util.List;
  * Routes CREATE, ALTER, DROP, COMMENT, GRANT and REVOKE for sequences. A command goes to the
  * cluster if all its sequences are listed.
  */
-final class SequenceCommand {
+public final class SequenceCommand {
     private final SqlText sql;
     private final ListedNames listed;
 
@@ -27,6 +27,12 @@ final class SequenceCommand {
         SequenceCommand command = new SequenceCommand(sql, listed);
         int names = command.names();
         return names < 0 ? null : command.route(names);
+    }
+
+    /** Returns the first name of such a command in the cluster's syntax; null for other texts. */
+    public static SqlText.@Nullable Name subject(String command) {
+        SqlText sql = new SqlText(command, Vendor.NEXTVAL);
+        return sql.name(new SequenceCommand(sql, ListedNames.parse("*", "public")).names());
     }
 
     /** The first token of the first name, or -1. */
@@ -87,6 +93,7 @@ final class SequenceCommand {
         Splice splice = new Splice(sql);
         List<String> local = new ArrayList<>();
         List<String> global = new ArrayList<>();
+        NewSequence created = null;
         int index = names;
         while (true) {
             SqlText.Name name = sql.name(index);
@@ -100,7 +107,10 @@ final class SequenceCommand {
             } else {
                 global.add(text);
                 splice.replace(index, name.next() - 1, sequence.quoted());
-                if (sql.isWord(0, "alter") && isRename(name.next())) {
+                if (sql.isWord(0, "create")) {
+                    NamedSequence named = new NamedSequence(name.qualifier(), sequence);
+                    created = NewSequence.read(named, sql, name.next());
+                } else if (sql.isWord(0, "alter") && isRename(name.next())) {
                     return rename(name, sequence, splice);
                 }
             }
@@ -122,7 +132,8 @@ final class SequenceCommand {
         }
         String text = splice.rest();
         boolean several = global.size() > 1 && sql.isWord(0, "drop");
-        return new Route.ToCluster(several ? dropOfSeveral(text, names) : text, false);
+        return new Route.ToCluster(
+                several ? dropOfSeveral(text, names) : text, false, List.of(), created);
     }
 
     private boolean isRename(int index) {

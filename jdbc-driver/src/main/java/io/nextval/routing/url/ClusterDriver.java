@@ -10,11 +10,10 @@ public interface ClusterDriver {
     /**
      * Opens a cluster connection on behalf of a database connection.
      *
-     * @param database the label by which the cluster identifies the database
-     * @param owner whether the application may drop and restart sequences that other databases use
+     * @param owner whether the application may move back and drop sequences that have issued
+     *     numbers
      */
-    Connection connect(String url, Properties info, String database, boolean owner)
-            throws SQLException;
+    Connection connect(String url, Properties info, boolean owner) throws SQLException;
 
     /**
      * Returns whether a connection of {@link #connect} can run {@code sql}, which draws values of

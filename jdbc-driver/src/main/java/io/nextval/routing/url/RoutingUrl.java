@@ -1,5 +1,7 @@
 package io.nextval.routing.url;
 
+import io.nextval.wire.optimizers.IdOptimizer;
+
 import org.jspecify.annotations.Nullable;
 
 import java.net.URLDecoder;
@@ -15,7 +17,9 @@ import java.util.regex.Pattern;
  *
  * @param clusterUrl the URL for the Nextval driver
  * @param clusterProperties the remaining {@code nextval.NAME} properties, keyed by NAME
- * @param owner whether the application may drop and restart sequences that other databases use
+ * @param owner whether the application may move back and drop sequences that have issued numbers
+ * @param optimizer the optimizer of a Hibernate without the driver's integration, or empty
+ * @param ignoreLocalSequences the global sequences that may repeat numbers of local ones, or empty
  */
 public record RoutingUrl(
         String realUrl,
@@ -24,7 +28,9 @@ public record RoutingUrl(
         Properties clusterProperties,
         String schema,
         String sequences,
-        boolean owner) {
+        boolean owner,
+        String optimizer,
+        String ignoreLocalSequences) {
     private static final String PREFIX = "jdbc:nextval:";
     private static final String OWN = "nextval.";
     private static final String HOST = "(?:[\\w.-]+|\\[[\\w:.%]+])";
@@ -92,13 +98,55 @@ public record RoutingUrl(
         if (schema.isBlank()) {
             throw RoutingErrors.badUrl("nextval.schema is empty");
         }
-        String owner = removed(own, "owner", "false");
+        boolean inJvm = !clusterUrl.startsWith(PREFIX + "//");
+        String owner = removed(own, "owner", Boolean.toString(inJvm));
         if (!owner.equals("true") && !owner.equals("false")) {
             throw RoutingErrors.badArgument(
                     "nextval.owner must be true or false, not '" + owner + "'");
         }
         boolean owns = owner.equals("true");
-        return new RoutingUrl(realUrl, real, clusterUrl, own, schema, sequences, owns);
+        String optimizer = removed(own, "optimizer", "").strip();
+        // A node in memory forgets its sequences, so it serves only tests.
+        boolean forTests = clusterUrl.startsWith(PREFIX + "mem:");
+        String ignored = removed(own, "ignoreLocalSequences", forTests ? "*" : "").strip();
+        RoutingUrl parsed =
+                new RoutingUrl(
+                        realUrl,
+                        real,
+                        clusterUrl,
+                        own,
+                        schema,
+                        sequences,
+                        owns,
+                        optimizer,
+                        ignored);
+        validate("ignoreLocalSequences", ignored, parsed::ignoredLocal);
+        validate("optimizer", optimizer, () -> IdOptimizer.parse(optimizer, 2));
+        return parsed;
+    }
+
+    private static void validate(String name, String value, Runnable parser) throws SQLException {
+        try {
+            if (!value.isEmpty()) {
+                parser.run();
+            }
+        } catch (IllegalArgumentException e) {
+            throw RoutingErrors.badArgument(OWN + name + ": " + e.getMessage());
+        }
+    }
+
+    /** Returns the names of {@code nextval.ignoreLocalSequences}; null if it has none. */
+    public @Nullable ListedNames ignoredLocal() {
+        return names(ignoreLocalSequences);
+    }
+
+    /** Returns the sequences whose order the URL gives up; null if it keeps that of all. */
+    public @Nullable ListedNames unordered() {
+        return names(String.valueOf(clusterProperties.getOrDefault("reserveSequences", "")));
+    }
+
+    private @Nullable ListedNames names(String list) {
+        return list.isBlank() ? null : ListedNames.parse(list, schema);
     }
 
     public ListedNames listed() throws SQLException {

@@ -65,6 +65,15 @@ public record IdOptimizer(Kind kind, int size) {
                         + " and legacy-hilo with its allocation size, as in pooled 50");
     }
 
+    /**
+     * Reads one optimizer, where {@code pooled} or {@code pooled-lo} alone has the sequence's
+     * increment as its size.
+     */
+    public static IdOptimizer parse(String text, long increment) {
+        boolean sizeless = text.equals(Kind.POOLED.word) || text.equals(Kind.POOLED_LO.word);
+        return parse(sizeless ? text + ' ' + Math.min(increment, 999_999_999) : text);
+    }
+
     /** Reads a list that is separated by commas, and may be empty. */
     public static List<IdOptimizer> parseAll(String text) {
         List<IdOptimizer> all = new ArrayList<>();

@@ -1,6 +1,7 @@
 package io.nextval.client.calls;
 
 import io.nextval.client.connection.Dns;
+import io.nextval.client.sequences.SequencePosition;
 import io.nextval.client.settings.ClientSettings;
 import io.nextval.client.settings.Endpoint;
 import io.nextval.wire.Compile;
@@ -211,6 +212,9 @@ public final class ScriptedCluster implements Closeable {
         }
         if (request instanceof Execute query && query.sql().equals(Execute.IDENTIFY)) {
             return identify(String.valueOf(query.parameters().get(0)));
+        }
+        if (request instanceof Execute query && query.sql().equals(SequencePosition.QUERY)) {
+            return new Failure("42703", Retry.NEVER, "no such column", "", "", 1); // an older node
         }
         if (request instanceof Execute query && query.ticket() == null) {
             Matcher call = CALL.matcher(query.sql());

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 import java.util.Optional;
 
-/** The cluster does not track databases while a node runs a release without that feature. */
+/** The cluster cannot protect sequences while a node runs a release without that feature. */
 @Timeout(240)
 @Tag("nightly")
 final class SharedSequencesFaultIT {
@@ -24,7 +24,7 @@ final class SharedSequencesFaultIT {
     @RegisterExtension final Clusters clusters = new Clusters();
 
     @Test
-    void databasesAreDistinguishedOnceAllNodesSupportIt() throws Exception {
+    void sequencesAreProtectedOnceAllNodesSupportIt() throws Exception {
         Optional<Distribution> released = Distribution.firstRelease();
         assumeTrue(released.isPresent(), "no released version in -Dnextval.released");
         TestCluster cluster = clusters.prepare(3);
@@ -38,7 +38,7 @@ final class SharedSequencesFaultIT {
         assertThat(Sql.numbers(url, "SELECT nextval('orders')")).containsExactly(1L);
         assertThatThrownBy(() -> Sql.execute(url, "DROP SEQUENCE orders"))
                 .hasFieldOrPropertyWithValue("SQLState", "0AX00")
-                .hasMessageContaining("cannot check whether applications of other databases");
+                .hasMessageContaining("cannot check whether it has issued numbers");
         assertThat(Sql.numbers(url, "SELECT nextval('orders')")).containsExactly(2L);
 
         upgrade(cluster, cluster.node("n3"));
@@ -49,7 +49,7 @@ final class SharedSequencesFaultIT {
                     return true;
                 });
         assertThat(Sql.numbers(url, "SELECT nextval('orders')"))
-                .as("the databases of earlier draws are unknown")
+                .as("the DROP was skipped")
                 .containsExactly(3L);
     }
 

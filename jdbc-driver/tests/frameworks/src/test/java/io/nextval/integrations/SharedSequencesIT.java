@@ -38,8 +38,11 @@ final class SharedSequencesIT {
     @RegisterExtension static final Postgres EAST = new Postgres("shared_east");
     @RegisterExtension static final Postgres WEST = new Postgres("shared_west");
 
-    /** The names of dropped sequences keep their databases, so each test uses its own schema. */
+    /** Each test uses its own schema. */
     private static int schemas;
+
+    /** A node in the JVM implies {@code nextval.owner=true}. */
+    private String owner = "";
 
     private String east = "";
     private String west = "";
@@ -48,8 +51,9 @@ final class SharedSequencesIT {
     void newSchema() throws SQLException {
         schemas++;
         Sql.execute(DIRECT, "CREATE SCHEMA s" + schemas);
-        east = EAST.wrappedUrl(CLUSTER, NAMES) + "&nextval.schema=s" + schemas;
-        west = WEST.wrappedUrl(CLUSTER, NAMES) + "&nextval.schema=s" + schemas;
+        owner = EAST.wrappedUrl(CLUSTER, NAMES) + "&nextval.schema=s" + schemas;
+        east = owner + "&nextval.owner=false";
+        west = WEST.wrappedUrl(CLUSTER, NAMES) + "&nextval.owner=false&nextval.schema=s" + schemas;
     }
 
     @Test
@@ -59,7 +63,7 @@ final class SharedSequencesIT {
 
         assertThatThrownBy(() -> Sql.execute(west, rename))
                 .hasMessageContaining("nextval.owner=true");
-        Sql.execute(east + "&nextval.owner=true", rename);
+        Sql.execute(owner + "&nextval.owner=true", rename);
 
         assertThat(Sql.numbers(west, "select nextval('orders')")).containsExactly(51L);
     }
@@ -73,31 +77,51 @@ final class SharedSequencesIT {
         assertThat(warnings(east, DROP))
                 .singleElement()
                 .asString()
-                .startsWith(KEPT + " sequence \"parcels_seq\" was not dropped: other databases")
-                .contains("/shared_west #", "nextval.owner=true")
-                .doesNotContain("shared_east");
+                .startsWith(KEPT + " sequence \"parcels_seq\" was not dropped, because")
+                .contains("nextval.owner=true");
         assertThat(warnings(east, CREATE)).singleElement().asString().startsWith("42P07");
         assertThat(draw(east)).isEqualTo(101);
         assertThat(draw(west)).isEqualTo(151);
 
         assertThatThrownBy(() -> warnings(east, "create sequence parcels_seq increment by 10"))
-                .hasFieldOrPropertyWithValue("SQLState", "42P07")
-                .hasMessageContaining("shared_west");
+                .hasFieldOrPropertyWithValue("SQLState", "42P07");
     }
 
     @Test
-    void anApplicationThatIsAloneStartsAgain() throws SQLException {
-        for (int start = 0; start < 3; start++) {
-            assertThat(warnings(east, DROP, CREATE)).isEmpty();
-            assertThat(draw(east)).isEqualTo(1);
-            assertThat(draw(east)).isEqualTo(51);
-            assertThat(warnings(east, "alter sequence parcels_seq restart")).isEmpty();
-            assertThat(draw(east)).isEqualTo(1);
-            assertThat(warnings(east, "select setval('parcels_seq', 7)")).isEmpty();
-            assertThat(draw(east)).isEqualTo(57);
+    void anApplicationThatIsAloneCannotGoBackEither() throws SQLException {
+        warnings(east, CREATE);
+        assertThat(draw(east)).isEqualTo(1);
+        for (String back :
+                List.of(
+                        "alter sequence parcels_seq restart",
+                        "select setval('parcels_seq', 1, false)",
+                        DROP)) {
+            assertThat(warnings(east, back)).singleElement().asString().startsWith(KEPT);
         }
-        assertThat(warnings(east, "drop sequence parcels_seq")).isEmpty();
+        assertThat(draw(east)).isEqualTo(51);
+    }
+
+    @Test
+    void aStepForwardDoesNotOpenTheWayBack() throws SQLException {
+        warnings(east, CREATE);
+        draw(east);
+        assertThat(warnings(east, "alter sequence parcels_seq restart with 5000")).isEmpty();
+        assertThat(warnings(east, "alter sequence parcels_seq restart", DROP)).hasSize(2);
+        assertThat(draw(east)).isEqualTo(5000);
+    }
+
+    @Test
+    void aSequenceThatHasIssuedNoNumberCanBeChangedAndDropped() throws SQLException {
+        assertThat(warnings(east, CREATE, "alter sequence parcels_seq increment by 1")).isEmpty();
+        assertThat(warnings(west, "drop sequence parcels_seq")).isEmpty();
         assertThatThrownBy(() -> draw(east)).hasFieldOrPropertyWithValue("SQLState", "42P01");
+    }
+
+    @Test
+    void eachDatabaseCanRunTheMigrationThatCreatesASequence() throws SQLException {
+        warnings(east, CREATE);
+        assertThat(warnings(west, CREATE)).singleElement().asString().startsWith("42P07");
+        assertThat(warnings(owner, CREATE)).singleElement().asString().startsWith("42P07");
     }
 
     @Test
@@ -105,14 +129,10 @@ final class SharedSequencesIT {
         warnings(east, DROP, CREATE);
         draw(east);
         draw(west);
-        String owner = east + "&nextval.owner=true";
         assertThat(warnings(owner, "select setval('parcels_seq', 1, false)")).isEmpty();
         assertThat(draw(west)).isEqualTo(1);
         assertThat(warnings(owner, DROP, CREATE)).isEmpty();
         assertThat(draw(owner)).isEqualTo(1);
-
-        Sql.execute(DIRECT + "?currentSchema=s" + schemas, DROP, CREATE);
-        assertThat(warnings(west, DROP)).as("east draws from the next one too").hasSize(1);
     }
 
     @Test
@@ -131,7 +151,7 @@ final class SharedSequencesIT {
     }
 
     @Test
-    void dropsOnlyTheSequencesThatNoOtherDatabaseUses() throws SQLException {
+    void dropsOnlyTheSequencesThatHaveIssuedNoNumber() throws SQLException {
         warnings(east, CREATE, "create sequence own_seq");
         draw(west);
         assertThatThrownBy(() -> warnings(east, "drop sequence own_seq, orders"))
@@ -149,14 +169,11 @@ final class SharedSequencesIT {
     }
 
     @Test
-    void remembersDrawsFromBeforeDatabasesWereTracked() throws SQLException {
+    void protectsTheNumbersOfDirectConnections() throws SQLException {
         String direct = DIRECT + "?currentSchema=s" + schemas;
         Sql.execute(direct, CREATE);
         Sql.numbers(direct, DRAW);
-        assertThat(warnings(east, DROP, CREATE))
-                .first()
-                .asString()
-                .contains("it is not known which databases draw from it");
+        assertThat(warnings(east, DROP, CREATE)).first().asString().startsWith(KEPT);
         assertThat(draw(east)).isEqualTo(51);
     }
 

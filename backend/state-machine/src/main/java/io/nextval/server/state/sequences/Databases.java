@@ -20,6 +20,10 @@ import java.util.function.Predicate;
  * Records which databases' applications draw from each sequence name of a group. The applying
  * thread only, except for methods marked thread-safe.
  *
+ * <p>Only drivers up to 0.8.0 name their databases; later ones send fixed labels, as their {@code
+ * GuardedChanges} explains. The rules of this class decide how released logs replay, so they must
+ * not change.
+ *
  * <p>A name keeps its databases when its sequence is dropped, because their applications will draw
  * from the next sequence of that name, and report their use only occasionally. Eviction removes the
  * least recently seen entries. An evicted name cannot be recognised when it returns, so until its

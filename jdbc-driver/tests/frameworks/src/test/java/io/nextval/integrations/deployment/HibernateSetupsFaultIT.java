@@ -58,7 +58,7 @@ final class HibernateSetupsFaultIT {
         assertThat(shop.ids("parcel")).hasSize(ROWS).allMatch(id -> id < Shop.FIRST_GLOBAL);
 
         POSTGRES.execute("TRUNCATE parcel");
-        assertUnchecked(onClassPath(shop.wrappingUrl()));
+        assertUnchecked(onClassPath(withOptimizer()));
     }
 
     @ParameterizedTest
@@ -67,7 +67,7 @@ final class HibernateSetupsFaultIT {
         jars.addAll(Downloads.library("org.hibernate.orm", "hibernate-core", version));
         jars.add(Programs.shipped("appserver", "*.jar"));
 
-        assertUnchecked(onClassPath(shop.wrappingUrl()));
+        assertUnchecked(onClassPath(withOptimizer()));
     }
 
     @Test
@@ -75,7 +75,7 @@ final class HibernateSetupsFaultIT {
         sources.put(
                 "module-info", Programs.block(PAGE, "module shop").replaceAll("provides .*", ""));
 
-        assertUnchecked(onModulePath("Parcel"));
+        assertUnchecked(onModulePath(withOptimizer(), "Parcel"));
     }
 
     @Test
@@ -84,14 +84,19 @@ final class HibernateSetupsFaultIT {
         sources.put("Nextval", Programs.block(PAGE, "class Nextval"));
         sources.put("Label", Programs.source("Label"));
 
-        assertThat(onModulePath("Parcel", "Label")).isEmpty();
+        assertThat(onModulePath(shop.wrappingUrl(), "Parcel", "Label")).isEmpty();
 
         assertThat(shop.optimizers()).contains("pooled 50");
         assertGlobal("parcel");
         assertGlobal("label");
     }
 
+    private String withOptimizer() throws Exception {
+        return shop.wrappingUrl() + Programs.block(PAGE, "nextval.optimizer").strip();
+    }
+
     private void assertUnchecked(List<String> warnings) throws SQLException {
+        assertThat(shop.optimizers()).contains("pooled 50");
         assertThat(warnings).singleElement().asString().contains(Programs.UNCHECKED, "parcel_seq");
         assertGlobal("parcel");
     }
@@ -106,7 +111,7 @@ final class HibernateSetupsFaultIT {
         return store(List.of("-cp", Programs.path(jars), "shop.Store"), url, "Parcel");
     }
 
-    private List<String> onModulePath(String... entities) throws Exception {
+    private List<String> onModulePath(String url, String... entities) throws Exception {
         jars.addAll(Downloads.library("org.hibernate.orm", "hibernate-core", "hibernate-6"));
         for (Path jar :
                 Downloads.library("jakarta.enterprise", "jakarta.enterprise.cdi-api", "cdi")) {
@@ -125,7 +130,7 @@ final class HibernateSetupsFaultIT {
                         "--add-reads=org.jboss.logging=java.logging", // its descriptor lacks that
                         "-m",
                         "shop/shop.Store");
-        return store(launch, shop.wrappingUrl(), entities);
+        return store(launch, url, entities);
     }
 
     /** Runs the program, and returns the driver's warnings. */

@@ -61,7 +61,7 @@ final class TomcatFaultIT {
     @Test
     void theDriverInTheServerRollsBackAndOutlastsAnOutage() throws Exception {
         Server.install(home, "CATALINA_HOME");
-        String parameters = Programs.block(Server.PAGE, "reserveSequences").strip();
+        String parameters = Programs.block(Server.PAGE, "nextval.optimizer").strip();
         context = context.replace("sequences=*", "sequences=*" + parameters);
         try (Server server = start()) {
             server.assertRollsBack(shop);
@@ -74,7 +74,7 @@ final class TomcatFaultIT {
     @Test
     void theDriverInTheApplicationAlsoChecksTheOptimizer() throws Exception {
         copy(Programs.driver(), "apps/shop/WEB-INF/lib");
-        assertThat(context).doesNotContain("reserveSequences");
+        assertThat(context).doesNotContain("nextval.optimizer");
         try (Server server = start()) {
             server.assertRollsBack(shop);
             assertThat(shop.optimizers()).contains("pooled 50");
@@ -85,6 +85,7 @@ final class TomcatFaultIT {
 
     @Test
     void theDriverInBothPlacesWarnsThatTheChecksAreMissing() throws Exception {
+        context = context.replace("sequences=*", "sequences=*&amp;nextval.optimizer=pooled");
         copy(Programs.driver(), "lib");
         copy(Programs.driver(), "apps/shop/WEB-INF/lib");
         try (Server server = start()) {

@@ -3,6 +3,7 @@ package io.nextval.routing.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.h2.jdbc.JdbcConnection;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -33,6 +34,7 @@ final class FailingWrapperIT {
         private static final String PREFIX = "jdbc:failing:";
 
         final List<Connection> opened = new ArrayList<>();
+        final List<Connection> called = new ArrayList<>();
         Throwable failure = new IllegalStateException();
 
         @Override
@@ -52,6 +54,9 @@ final class FailingWrapperIT {
                             getClass().getClassLoader(),
                             new Class<?>[] {Connection.class},
                             (proxy, method, args) -> {
+                                if (!method.getDeclaringClass().equals(java.sql.Wrapper.class)) {
+                                    called.add(real);
+                                }
                                 if (url.startsWith(PREFIX + method.getName() + ':')) {
                                     throw failure;
                                 }
@@ -99,6 +104,18 @@ final class FailingWrapperIT {
 
         assertThatThrownBy(() -> open("getMetaData")).isSameAs(WRAPPER.failure);
 
-        assertThat(WRAPPER.opened.get(WRAPPER.opened.size() - 1).isClosed()).isTrue();
+        for (Connection each : WRAPPER.opened) {
+            assertThat(each.isClosed()).isTrue();
+        }
+    }
+
+    /** ShardingSphere holds a connection of its own pool for one that has been asked anything. */
+    @Test
+    void theChecksLeaveTheApplicationsConnectionUnused() throws SQLException {
+        WRAPPER.called.clear();
+        try (Connection connection = open("nothing")) {
+            Connection real = connection.unwrap(JdbcConnection.class);
+            assertThat(WRAPPER.called).isNotEmpty().doesNotContain(real);
+        }
     }
 }

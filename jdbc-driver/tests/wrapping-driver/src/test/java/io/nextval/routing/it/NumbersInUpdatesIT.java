@@ -1,6 +1,7 @@
 package io.nextval.routing.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.nextval.postgres.PostgresServer;
@@ -23,21 +24,16 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
-import java.util.logging.Logger;
 
-/** The driver draws before the database locks a row: its warning, and the safe form. */
+/** The driver draws before the database locks a row: the refusal, and the safe form. */
 @Timeout(120)
 final class NumbersInUpdatesIT {
     private static final String CLUSTER = "mem:NumbersInUpdatesIT";
-    private static final Logger LOG = Logger.getLogger("io.nextval.routing");
-    private static final List<String> LOGGED = new CopyOnWriteArrayList<>();
 
     private static EmbeddedPostgres postgres;
     private static Connection node;
     private static Connection database;
-    private static int urls;
 
     @BeforeAll
     static void start() throws IOException, SQLException {
@@ -49,29 +45,24 @@ final class NumbersInUpdatesIT {
                 "CREATE TABLE lease (name text PRIMARY KEY, holder text, token bigint)");
         node = DriverManager.getConnection("jdbc:nextval:" + CLUSTER);
         Numbers.run(node, "CREATE SEQUENCE token START 1001");
-        LOG.setFilter(line -> !LOGGED.add(line.getLevel() + " " + line.getMessage()));
     }
 
     @AfterAll
     static void stop() throws IOException, SQLException {
-        LOG.setFilter(null);
         node.close();
         database.close();
         postgres.close();
     }
 
-    /** Each test gets a new URL, because the driver warns once for a URL. */
     @BeforeEach
     void clear() throws SQLException {
         Numbers.run(database, "TRUNCATE lease", "INSERT INTO lease VALUES ('report', NULL, 0)");
-        LOGGED.clear();
-        urls++;
     }
 
-    private static Connection open() throws SQLException {
+    private static Connection open(String more) throws SQLException {
         return DriverManager.getConnection(
-                "jdbc:nextval:postgresql://localhost:%d/postgres?user=postgres&ApplicationName=a%d&nextval.cluster=%s&nextval.sequences=token"
-                        .formatted(postgres.getPort(), urls, CLUSTER));
+                "jdbc:nextval:postgresql://localhost:%d/postgres?user=postgres&nextval.cluster=%s&nextval.sequences=token%s"
+                        .formatted(postgres.getPort(), CLUSTER, more));
     }
 
     @ParameterizedTest
@@ -81,40 +72,41 @@ final class NumbersInUpdatesIT {
                 "UPDATE lease SET token = greatest(0, (SELECT nextval('token'))) RETURNING token",
                 "INSERT INTO lease VALUES ('report', NULL, 0) ON CONFLICT (name) DO UPDATE SET token = nextval('token')"
             })
-    void storesTheNumberAndWarnsOnce(String sql) throws SQLException {
-        try (Connection first = open();
-                Connection second = open();
-                PreparedStatement prepared = first.prepareStatement(sql)) {
-            prepared.execute();
-            Numbers.run(second, sql);
+    void refusesADrawInASetClauseUnlessTheUrlGivesUpTheOrder(String sql) throws SQLException {
+        try (Connection ordered = open("&nextval.reserveSequences=other")) {
+            assertThatThrownBy(() -> ordered.prepareStatement(sql))
+                    .hasFieldOrPropertyWithValue("SQLState", "0AX00")
+                    .hasMessageContainingAll("locks the row", "nextval.reserveSequences");
+            assertThatThrownBy(() -> Numbers.run(ordered, sql))
+                    .hasFieldOrPropertyWithValue("SQLState", "0AX00");
         }
+        assertThat(Numbers.of(database, "SELECT token FROM lease")).containsExactly(0L);
 
-        assertThat(Numbers.of(database, "SELECT token FROM lease"))
-                .isEqualTo(Numbers.of(node, "SELECT last_value FROM token"));
-        assertThat(LOGGED)
-                .singleElement()
-                .asString()
-                .contains("WARNING", "token before the database locks the row");
+        try (Connection unordered = open("&nextval.reserveSequences=tok*")) {
+            Numbers.run(unordered, sql);
+            assertThat(Numbers.of(database, "SELECT token FROM lease"))
+                    .isEqualTo(Numbers.of(unordered, "SELECT currval('token')"));
+        }
     }
 
     @Test
-    void doesNotWarnOfStatementsThatPostgresOrdersNoBetter() throws SQLException {
-        try (Connection connection = open()) {
+    void acceptsStatementsThatPostgresOrdersNoBetter() throws SQLException {
+        try (Connection connection = open("")) {
             Numbers.run(
                     connection,
                     "INSERT INTO lease VALUES ('report', NULL, nextval('token')) ON CONFLICT (name) DO UPDATE SET token = excluded.token",
                     "UPDATE lease SET token = currval('token')",
-                    "UPDATE lease SET token = nextval('local_token')");
+                    "UPDATE lease SET token = token + nextval('local_token')");
+            assertThat(Numbers.of(database, "SELECT token - 1 FROM lease"))
+                    .isEqualTo(Numbers.of(connection, "SELECT currval('token')"));
         }
-
-        assertThat(LOGGED).isEmpty();
     }
 
     /** Bob waits for the row, while Ann takes the lease and gives it back. */
     @Test
     void theFormOfTheFencingExampleGivesTheLaterHolderTheHigherToken() throws Exception {
-        try (Connection ann = open();
-                Connection bob = open()) {
+        try (Connection ann = open("");
+                Connection bob = open("")) {
             ann.setAutoCommit(false);
             bob.setAutoCommit(false);
             Numbers.run(ann, "SELECT 1 FROM lease FOR UPDATE");
@@ -133,7 +125,6 @@ final class NumbersInUpdatesIT {
             assertThat(Numbers.of(database, "SELECT token FROM lease WHERE holder = 'bob'"))
                     .containsExactly(later.get());
         }
-        assertThat(LOGGED).isEmpty();
     }
 
     private static long acquire(Connection connection, String holder)

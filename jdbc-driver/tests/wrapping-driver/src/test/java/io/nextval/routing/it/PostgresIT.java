@@ -73,6 +73,12 @@ final class PostgresIT {
         return DriverManager.getConnection(url());
     }
 
+    private void allowDrawsInUpdates() throws SQLException {
+        connection.close();
+        String unordered = "&nextval.reserveSequences=orders&nextval.reserveTime=0";
+        connection = DriverManager.getConnection(url() + unordered);
+    }
+
     private static String url() {
         return "jdbc:nextval:postgresql://localhost:"
                 + postgres.getPort()
@@ -223,6 +229,7 @@ final class PostgresIT {
 
     @Test
     void aSingleRowUpdateSucceedsAndAMultiRowUpdateIsRolledBack() throws SQLException {
+        allowDrawsInUpdates();
         Numbers.run(connection, "INSERT INTO t VALUES (1), (2)");
         try (PreparedStatement update =
                 connection.prepareStatement("UPDATE t SET n = nextval('orders') WHERE id = ?")) {
@@ -305,6 +312,7 @@ final class PostgresIT {
 
     @Test
     void anUpdateReturnsTheNumberOfItsRow() throws SQLException {
+        allowDrawsInUpdates();
         Numbers.run(connection, "INSERT INTO t VALUES (1), (2)");
         for (boolean autoCommit : new boolean[] {true, false}) {
             connection.setAutoCommit(autoCommit);
@@ -339,6 +347,7 @@ final class PostgresIT {
     /** Each open savepoint is a nested transaction, which holds a lock on its own id. */
     @Test
     void updatesLeaveNoSavepointsInATransaction() throws SQLException {
+        allowDrawsInUpdates();
         Numbers.run(connection, "INSERT INTO t VALUES (1), (2)");
         connection.setAutoCommit(false);
         for (int i = 0; i < 5; i++) {

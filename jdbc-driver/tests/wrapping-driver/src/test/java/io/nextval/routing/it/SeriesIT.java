@@ -70,7 +70,7 @@ final class SeriesIT {
         return DriverManager.getConnection(
                 "jdbc:nextval:h2:mem:series_"
                         + database
-                        + ";nextval.cluster=mem:RoutingSeriesIT;nextval.sequences=inv");
+                        + ";nextval.cluster=mem:RoutingSeriesIT;nextval.sequences=inv;nextval.owner=false");
     }
 
     private static String one(Connection connection, String sql) throws SQLException {

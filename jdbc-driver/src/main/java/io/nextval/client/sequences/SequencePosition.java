@@ -1,0 +1,70 @@
+package io.nextval.client.sequences;
+
+import static java.util.Objects.requireNonNull;
+
+import org.jspecify.annotations.Nullable;
+
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.util.List;
+
+/**
+ * Where a sequence continues, as the catalog shows it to a user who may draw from it.
+ *
+ * @param next the next value; null if it is unknown, or if the sequence cycles or has counters
+ * @param end the limit towards which the sequence moves
+ * @param untouched whether the sequence is known to be at its start, and to have issued nothing
+ */
+public record SequencePosition(
+        @Nullable BigInteger next, long increment, long end, boolean untouched) {
+    /** Stands for the answer to a query that has failed. */
+    public static final SequencePosition UNKNOWN = new SequencePosition(null, 0, 0, false);
+
+    /** Its parameters are the schema and the name. Without a quorum, it answers with a warning. */
+    public static final String QUERY =
+            "SELECT increment, start_value, min_value, max_value, last_value, numbers_left, cycle,"
+                    + " counters FROM nextval.sequences WHERE \"schema\" = ? AND name = ?";
+
+    /**
+     * Reads a row of {@link #QUERY}.
+     *
+     * @param current false if the row came with a warning, so that it may be out of date
+     */
+    public static SequencePosition of(List<? extends @Nullable Object> row, boolean current) {
+        long increment = number(row, 0).longValue();
+        BigInteger step = number(row, 0);
+        BigInteger start = number(row, 1);
+        BigInteger end = number(row, increment > 0 ? 3 : 2);
+        if (!current || row.get(5) == null) {
+            return new SequencePosition(null, increment, end.longValue(), false);
+        } else if (row.get(7) != null) {
+            boolean untouched = number(row, 7).signum() == 0;
+            return new SequencePosition(null, increment, end.longValue(), untouched);
+        }
+        // Until its first draw after a restart, a sequence shows only how many values are left.
+        // That gives the next value, or one that is less than an increment beyond it.
+        BigInteger atMost = end.subtract(number(row, 5).subtract(BigInteger.ONE).multiply(step));
+        boolean called = row.get(4) != null;
+        boolean untouched =
+                !called
+                        && end.subtract(start)
+                                .divide(step)
+                                .add(BigInteger.ONE)
+                                .equals(number(row, 5));
+        BigInteger next = called ? number(row, 4).add(step) : untouched ? start : atMost;
+        boolean cycles = Boolean.TRUE.equals(row.get(6));
+        return new SequencePosition(cycles ? null : next, increment, end.longValue(), untouched);
+    }
+
+    private static BigInteger number(List<? extends @Nullable Object> row, int column) {
+        return new BigDecimal(requireNonNull(row.get(column)).toString()).toBigInteger();
+    }
+
+    /** Returns whether the value lies between the next one and the end, inclusive. */
+    public boolean hasAhead(BigInteger value) {
+        int direction = Long.signum(increment);
+        return next != null
+                && value.compareTo(next) * direction >= 0
+                && value.compareTo(BigInteger.valueOf(end)) * direction <= 0;
+    }
+}
