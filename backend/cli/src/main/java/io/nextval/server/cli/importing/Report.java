@@ -1,5 +1,6 @@
 package io.nextval.server.cli.importing;
 
+import io.nextval.server.cli.console.result.JsonText;
 import io.nextval.server.text.CsvStyle;
 import io.nextval.server.text.CsvText;
 import io.nextval.server.text.PlainText;
@@ -151,7 +152,10 @@ public final class Report {
             List<String> members = new ArrayList<>();
             for (int i = 0; i < TITLES.size(); i++) {
                 String cell = row.get(i);
-                String value = isNumber(i) ? (cell.isEmpty() ? "null" : cell) : quoted(cell);
+                String value =
+                        isNumber(i)
+                                ? (cell.isEmpty() ? "null" : JsonText.number(cell))
+                                : quoted(cell);
                 members.add(quoted(TITLES.get(i).replace(' ', '_')) + ": " + value);
             }
             out.print(separator + "{" + String.join(", ", members) + "}");

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.SerializableString;
 import com.fasterxml.jackson.core.io.CharacterEscapes;
 import com.fasterxml.jackson.core.io.SerializedString;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
+import com.fasterxml.jackson.core.util.JsonGeneratorDelegate;
 
 import org.jspecify.annotations.Nullable;
 
@@ -14,15 +15,22 @@ import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.util.HexFormat;
+import java.util.function.UnaryOperator;
 
 /** Writes JSON response bodies with Jackson's streaming generator. Thread-safe. */
 public final class Json {
-    /** Writes numbers as JSON numbers. */
-    public static final Json DEFAULT = new Json(false);
+    /** Writes an integer as a string only if JavaScript would round it. */
+    public static final Json DEFAULT = new Json(false, QuotingLargeIntegers::new);
 
-    /** Writes numbers as strings, because JavaScript rounds integers above 2^53. */
-    public static final Json NUMBERS_AS_STRINGS = new Json(true);
+    /** Writes all numbers as JSON numbers. */
+    public static final Json NUMBERS_AS_NUMBERS = new Json(false, UnaryOperator.identity());
 
+    /** Writes all numbers as strings. */
+    public static final Json NUMBERS_AS_STRINGS = new Json(true, UnaryOperator.identity());
+
+    private static final long SAFE_INTEGER_MAX = (1L << 53) - 1;
+
+    private final UnaryOperator<JsonGenerator> decorator;
     private final JsonFactory factory;
 
     /** Writes the fields of one object. */
@@ -31,7 +39,8 @@ public final class Json {
         void write(JsonGenerator json) throws IOException;
     }
 
-    private Json(boolean numbersAsStrings) {
+    private Json(boolean numbersAsStrings, UnaryOperator<JsonGenerator> decorator) {
+        this.decorator = decorator;
         factory =
                 new JsonFactoryBuilder()
                         .characterEscapes(new Escapes())
@@ -43,7 +52,7 @@ public final class Json {
     /** Returns a JSON object with the given fields, on one line. */
     public String object(Fields fields) {
         StringWriter text = new StringWriter();
-        try (JsonGenerator json = factory.createGenerator(text)) {
+        try (JsonGenerator json = decorator.apply(factory.createGenerator(text))) {
             json.writeStartObject();
             fields.write(json);
             json.writeEndObject();
@@ -51,6 +60,35 @@ public final class Json {
             throw new UncheckedIOException(e);
         }
         return text.toString();
+    }
+
+    /** Whether JavaScript, which has only doubles, tells this integer from every other. */
+    public static boolean isSafeInteger(long value) {
+        return -SAFE_INTEGER_MAX <= value && value <= SAFE_INTEGER_MAX;
+    }
+
+    private static final class QuotingLargeIntegers extends JsonGeneratorDelegate {
+        QuotingLargeIntegers(JsonGenerator json) {
+            super(json, false);
+        }
+
+        @Override
+        public void writeNumber(long value) throws IOException {
+            if (isSafeInteger(value)) {
+                super.writeNumber(value);
+            } else {
+                writeString(Long.toString(value));
+            }
+        }
+
+        @Override
+        public void writeArray(long[] values, int offset, int length) throws IOException {
+            writeStartArray();
+            for (int i = offset; i < offset + length; i++) {
+                writeNumber(values[i]);
+            }
+            writeEndArray();
+        }
     }
 
     /**

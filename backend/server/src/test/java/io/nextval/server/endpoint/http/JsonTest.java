@@ -23,12 +23,23 @@ class JsonTest {
     }
 
     @Test
-    void writesAllDigitsWithOrWithoutQuotes() {
-        Json.Fields max = json -> json.writeNumberField("a", Long.MAX_VALUE);
+    void quotesTheIntegersThatJavaScriptWouldRound() {
+        long safe = (1L << 53) - 1;
+        long[] values = {safe, safe + 1, -safe, -safe - 1, Long.MIN_VALUE};
+        String all =
+                "[9007199254740991,\"9007199254740992\",-9007199254740991,\"-9007199254740992\",\"-9223372036854775808\"]";
 
-        assertThat(Json.DEFAULT.object(max)).isEqualTo("{\"a\":9223372036854775807}");
-        assertThat(Json.NUMBERS_AS_STRINGS.object(max))
+        assertThat(Json.DEFAULT.object(json -> json.writeNumberField("a", Long.MAX_VALUE)))
                 .isEqualTo("{\"a\":\"9223372036854775807\"}");
+        assertThat(
+                        Json.DEFAULT.object(
+                                json -> {
+                                    json.writeFieldName("a");
+                                    json.writeArray(values, 0, values.length);
+                                }))
+                .isEqualTo("{\"a\":" + all + "}");
+        assertThat(Json.NUMBERS_AS_STRINGS.object(json -> json.writeNumberField("a", 1L)))
+                .isEqualTo("{\"a\":\"1\"}");
     }
 
     @Test

@@ -8,8 +8,8 @@ import java.sql.Types;
 import java.util.regex.Pattern;
 
 /**
- * Prints rows as one JSON array (RFC 8259), an object for each row, a row on each line. Numbers,
- * including 64-bit ones, and booleans keep their types; all other values become strings.
+ * Prints rows as one JSON array (RFC 8259), an object for each row, a row on each line. Booleans
+ * and the numbers that JavaScript reads exactly keep their types; all other values become strings.
  */
 final class JsonRows implements ResultPrinter {
     private static final Pattern NUMBER =
@@ -55,6 +55,6 @@ final class JsonRows implements ResultPrinter {
             return Boolean.toString(rows.getBoolean(column));
         }
         boolean number = ResultPrinter.isNumeric(type) && NUMBER.matcher(text).matches();
-        return number ? text : JsonText.of(text);
+        return number ? JsonText.number(text) : JsonText.of(text);
     }
 }

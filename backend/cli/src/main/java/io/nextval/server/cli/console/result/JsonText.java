@@ -8,11 +8,14 @@ import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import com.fasterxml.jackson.core.util.Separators;
 import com.fasterxml.jackson.core.util.Separators.Spacing;
 
+import io.nextval.server.endpoint.http.Json;
+
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 
@@ -33,7 +36,19 @@ public final class JsonText {
 
     private JsonText() {}
 
-    /** Formats a map, list, number, boolean or null. Any other value becomes a string. */
+    /** Formats the digits of a number, in quotes if JavaScript would read another number. */
+    public static String number(String text) {
+        BigDecimal exact = new BigDecimal(text);
+        double read = exact.doubleValue();
+        boolean safe =
+                Json.isSafeInteger((long) read) && BigDecimal.valueOf(read).compareTo(exact) == 0;
+        return safe ? text : of(text);
+    }
+
+    /**
+     * Formats a map, list, number, boolean or null. Any other value becomes a string, as does an
+     * integer that JavaScript would round.
+     */
     public static String of(@Nullable Object value) {
         StringWriter text = new StringWriter();
         try (JsonGenerator json = FACTORY.createGenerator(text)) {
@@ -58,6 +73,8 @@ public final class JsonText {
                 write(json, item);
             }
             json.writeEndArray();
+        } else if (value instanceof Long number && !Json.isSafeInteger(number)) {
+            json.writeString(number.toString());
         } else if (value == null || value instanceof Number || value instanceof Boolean) {
             json.writeObject(value);
         } else {

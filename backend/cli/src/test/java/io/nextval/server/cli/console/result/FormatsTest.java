@@ -59,7 +59,7 @@ final class FormatsTest {
         assertThat(print(display, ROWS))
                 .isEqualTo(
                         """
-                        [{"nextval": 9223372036854775807, "name": "a,\\"b\\"\\nc\\t\\u0001"},
+                        [{"nextval": "9223372036854775807", "name": "a,\\"b\\"\\nc\\t\\u0001"},
                          {"nextval": -200, "name": null},
                          {"nextval": 0, "name": ""}]
                         """);

@@ -87,9 +87,13 @@ final class Parameters {
     /** A writer for the response, as the parameter {@code numbers} asks for. */
     Json json() throws SQLException {
         String numbers = text(NUMBERS);
-        if (numbers != null && !numbers.equals("string") && !numbers.equals("number")) {
-            throw invalid("numbers must be string or number, not \"" + numbers + '"');
+        if (numbers == null) {
+            return Json.DEFAULT;
         }
-        return "string".equals(numbers) ? Json.NUMBERS_AS_STRINGS : Json.DEFAULT;
+        return switch (numbers) {
+            case "string" -> Json.NUMBERS_AS_STRINGS;
+            case "number" -> Json.NUMBERS_AS_NUMBERS;
+            default -> throw invalid("numbers must be string or number, not \"" + numbers + '"');
+        };
     }
 }

@@ -512,9 +512,9 @@ components:
       name: numbers
       in: query
       description: >
-        With `string`, a JSON response has its numbers in quotes, because JavaScript rounds
-        numbers above 2^53.
-      schema: { type: string, enum: [number, string], default: number }
+        JavaScript rounds integers from 2^53 on, so by default a JSON response has those in quotes.
+        `string` quotes all numbers, and `number` none.
+      schema: { type: string, enum: [number, string] }
     key:
       name: key
       in: query
@@ -560,7 +560,7 @@ components:
       schema: { type: string, format: date }
   schemas:
     number:
-      description: A string only in the response to a request with `numbers=string`.
+      description: A string if JavaScript would round it, unless the parameter `numbers` says otherwise.
       type: [integer, string]
       format: int64
       pattern: "^-?[0-9]+$"

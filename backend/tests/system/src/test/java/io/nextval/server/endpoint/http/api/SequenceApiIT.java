@@ -437,7 +437,7 @@ final class SequenceApiIT {
     }
 
     @Test
-    void returnsNumbersAsStringsOnRequest() throws Exception {
+    void quotesLargeNumbersUnlessTheRequestSaysOtherwise() throws Exception {
         String wide = "/v1/sequences/wide";
         String[] json = {"Accept", "application/json"};
         assertThat(api.call("PUT", wide + "?start=9007199254740993&numbers=string").body())
@@ -449,6 +449,10 @@ final class SequenceApiIT {
                 .isEqualTo("{\"values\":[\"9007199254740994\"]}\n");
         assertThat(api.call("GET", wide + "?numbers=string").body())
                 .contains("\"last_value\":\"9007199254740994\"");
+        assertThat(api.call("POST", wide + "/next", json).body())
+                .isEqualTo("{\"value\":\"9007199254740995\"}\n");
+        assertThat(api.call("POST", wide + "/next?numbers=number", json).body())
+                .isEqualTo("{\"value\":9007199254740996}\n");
     }
 
     @Test
