@@ -4,8 +4,8 @@ package io.nextval.client;
 public final class LogText {
     private LogText() {}
 
-    /** A name or a server's message must not start a log line of its own. */
+    /** A name or a server's message must not start a log line of its own, or reorder one. */
     public static String oneLine(String text) {
-        return text.replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]", " ");
+        return text.replaceAll("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]", " ");
     }
 }

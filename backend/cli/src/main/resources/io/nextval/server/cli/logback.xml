@@ -14,7 +14,8 @@
 
   <!-- INFO, or DEBUG for a server that was started with the option "verbose". -->
   <variable name="level" value="${nextval.log.level:-INFO}" />
-  <variable name="line" value="%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level [%thread] %logger{0}: %msg%n" />
+  <!-- An invisible character such as U+202E in an error's text could reorder the line on a screen. -->
+  <variable name="line" value="%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level [%thread] %logger{0}: %replace(%msg%n%ex){'\p{Cf}', '?'}%nopex" />
 
   <condition class="ch.qos.logback.core.boolex.IsPropertyDefinedCondition">
     <key>nextval.log.folder</key>

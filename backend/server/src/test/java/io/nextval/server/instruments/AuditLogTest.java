@@ -87,4 +87,12 @@ final class AuditLogTest {
                         line -> Integer.parseInt(line.replaceAll(".*object=\"(\\d+) more.*", "$1")))
                 .sum();
     }
+
+    @Test
+    void escapesCharactersThatReorderOrHideText() {
+        String name = "a\u202e\u2066\u200b\udb40\udc41\ud800\u00fc\ud83d\ude00";
+
+        assertThat(AuditLog.line(AuditLog.Event.LOGIN, name, "", "", "ok"))
+                .contains("user=\"a\\u202e\\u2066\\u200b\\udb40\\udc41\\ud800\u00fc\ud83d\ude00\"");
+    }
 }

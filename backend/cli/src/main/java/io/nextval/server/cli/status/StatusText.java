@@ -51,7 +51,7 @@ public final class StatusText {
                     "The catalog is the group that stores the nodes, schemas and users.",
                     "Slots are a group's share of the sequence names, out of 4096.");
 
-    private static final Pattern CONTROL = Pattern.compile("[\\p{Cntrl}\\x80-\\x9f]");
+    private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
 
     /** The number of events shown without --watch. */
     private static final int EVENTS = 5;

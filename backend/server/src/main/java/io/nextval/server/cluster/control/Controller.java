@@ -17,6 +17,7 @@ import io.nextval.server.cluster.planner.Step;
 import io.nextval.server.command.value.Task;
 import io.nextval.server.consensus.peers.PeerIds;
 import io.nextval.server.consensus.proposal.GroupUnavailableException;
+import io.nextval.server.instruments.LogText;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.view.MoveInfo;
 
@@ -222,7 +223,7 @@ public final class Controller {
                     move.lastSlot(),
                     move.from(),
                     move.to(),
-                    last.refusal(),
+                    LogText.escaped(last.refusal()),
                     Duration.ofNanos(moves.pauseNanos()).toSeconds());
         }
     }

@@ -66,7 +66,7 @@ final class MemoryMonitor {
 
     /** The name of a sequence must not forge a line of the log. */
     static String oneLine(String text) {
-        return text.replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]", "?");
+        return text.replaceAll("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]", "?");
     }
 
     private List<SequenceMemory> search() {

@@ -1,5 +1,6 @@
 package io.nextval.server.consensus.raft;
 
+import io.nextval.server.instruments.LogText;
 import io.nextval.server.state.estimate.TimeLeft;
 import io.nextval.server.state.value.NumbersLeft;
 import io.nextval.server.state.view.SequenceInfo;
@@ -10,7 +11,6 @@ import io.nextval.sql.model.SequenceDefinition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -29,8 +29,6 @@ final class ExhaustionWarnings {
             ". Further warnings for this group are suppressed for up to an hour; to list the"
                     + " sequences, run: SELECT name, ends_in"
                     + " FROM nextval.sequences ORDER BY percent_used DESC LIMIT 20";
-
-    private static final HexFormat HEX = HexFormat.of();
 
     private final LongSupplier nanos;
     private long hourStartNanos;
@@ -60,7 +58,7 @@ final class ExhaustionWarnings {
     static String text(SequenceInfo sequence) {
         SequenceDefinition definition = sequence.definition();
         String name =
-                printable(
+                LogText.escaped(
                         Identifier.quoteIfNeeded(sequence.schema())
                                 + '.'
                                 + Identifier.quoteIfNeeded(sequence.name()));
@@ -100,19 +98,5 @@ final class ExhaustionWarnings {
             return "To extend it: " + alter + " AS bigint" + (mayCycle ? "; " + cycle : "");
         }
         return mayCycle ? "T" + cycle.substring(1) : "It cannot be extended";
-    }
-
-    /** Escapes control characters, because a name may contain a line break. */
-    private static String printable(String name) {
-        StringBuilder shown = new StringBuilder(name.length());
-        for (int i = 0; i < name.length(); i++) {
-            char c = name.charAt(i);
-            if (Character.isISOControl(c) || c == '\u2028' || c == '\u2029') {
-                shown.append("\\u").append(HEX.toHexDigits(c));
-            } else {
-                shown.append(c);
-            }
-        }
-        return shown.toString();
     }
 }

@@ -9,6 +9,7 @@ import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.nextval.client.LogText;
 import io.nextval.client.tls.TlsException;
 import io.nextval.client.tls.TlsSettings;
 import io.nextval.server.config.NodeConfig;
@@ -302,7 +303,7 @@ public final class ServerTls implements AutoCloseable {
     }
 
     private void clientFailed(Channel channel, Throwable cause) {
-        String why = TlsFailures.describe(cause);
+        String why = LogText.oneLine(TlsFailures.describe(cause));
         if (!(cause instanceof ClosedChannelException) && gate.opens("client " + why)) {
             LOG.info("TLS handshake with client {} failed: {}", channel.remoteAddress(), why);
         }
@@ -326,7 +327,7 @@ public final class ServerTls implements AutoCloseable {
     }
 
     private void peerFailed(Channel channel, Throwable cause) {
-        String why = TlsFailures.describe(cause);
+        String why = LogText.oneLine(TlsFailures.describe(cause));
         if (!TlsFailures.isBrokenOff(cause)
                 && gate.opens("peer " + host(channel.remoteAddress()) + why)) {
             LOG.warn(
