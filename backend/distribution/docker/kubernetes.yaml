@@ -117,10 +117,16 @@ spec:
           env:
             - name: CREATE_UNTIL
               valueFrom:
-                configMapKeyRef: {name: nextval-creation, key: until, optional: true}
+                configMapKeyRef:
+                  key: until
+                  name: nextval-creation
+                  optional: true
             - name: CREATE_PEERS
               valueFrom:
-                configMapKeyRef: {name: nextval-creation, key: peers, optional: true}
+                configMapKeyRef:
+                  key: peers
+                  name: nextval-creation
+                  optional: true
             - name: NAMESPACE
               valueFrom:
                 fieldRef:
@@ -135,12 +141,10 @@ spec:
               value: $(NEXTVAL_ID).$(NODES)
             - name: NEXTVAL_RAFT
               value: $(NEXTVAL_ID).$(NODES):7651
-            # The same for any number of nodes, so that adding a node restarts no other.
             - name: NEXTVAL_JOIN
               value: nextval-0.$(NODES):7651,nextval-1.$(NODES):7651,nextval-2.$(NODES):7651
             - name: NEXTVAL_POSTGRES
               value: 0.0.0.0:5432
-            # Use a subdirectory: the root of the volume is not owned by the node alone.
             - name: NEXTVAL_DATA
               value: /var/lib/nextval/data
             - name: NEXTVAL_SUPERUSER_PASSWORD_FILE

@@ -30,8 +30,18 @@ storage:
 # and the first superuser's password (password).
 existingSecret: nextval
 
-# More environment variables of the nodes, as in {NEXTVAL_JAVA_OPTS: -Xmx1g}.
+# Environment variables of the nodes, as in {NEXTVAL_JAVA_OPTS: -Xmx1g}. They override the chart's own.
 env: {}
+
+# The user and group id of all pods. With `auto`, the platform assigns them, as OpenShift requires.
+userId: 10001
+
+# The DNS domain of the Kubernetes cluster. The nodes' certificate must name it.
+clusterDomain: cluster.local
+
+# The machines on which all pods may run, as in a pod's specification.
+nodeSelector: {}
+tolerations: []
 
 zones:
   # ScheduleAnyway spreads the pods evenly over the zones if it can. With DoNotSchedule, a pod that

@@ -41,20 +41,7 @@ spec:
           restartPolicy: Never
           enableServiceLinks: false
           automountServiceAccountToken: false
-          {{- with .Values.imagePullSecrets }}
-          imagePullSecrets:
-            {{- range . }}
-            - name: {{ quote . }}
-            {{- end }}
-          {{- end }}
-          securityContext:
-            runAsNonRoot: true
-            runAsUser: 10001
-            runAsGroup: 10001
-            fsGroup: 10001
-            fsGroupChangePolicy: OnRootMismatch
-            seccompProfile:
-              type: RuntimeDefault
+          {{- include "nextval.podSettings" . | nindent 10 }}
           containers:
             - name: backup
               image: {{ .Values.image }}

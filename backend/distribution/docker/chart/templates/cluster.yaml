@@ -78,20 +78,7 @@ spec:
       terminationGracePeriodSeconds: 20
       enableServiceLinks: false
       automountServiceAccountToken: false
-      {{- with .Values.imagePullSecrets }}
-      imagePullSecrets:
-        {{- range . }}
-        - name: {{ quote . }}
-        {{- end }}
-      {{- end }}
-      securityContext:
-        runAsNonRoot: true
-        runAsUser: 10001
-        runAsGroup: 10001
-        fsGroup: 10001
-        fsGroupChangePolicy: OnRootMismatch
-        seccompProfile:
-          type: RuntimeDefault
+      {{- include "nextval.podSettings" . | nindent 6 }}
       # One node per machine: a machine that fails must take only one voter with it.
       affinity:
         podAntiAffinity:
@@ -121,55 +108,20 @@ spec:
               fi
               exec /opt/nextval/bin/nextval server
           env:
-            - name: CREATE_UNTIL
-              valueFrom:
-                configMapKeyRef: {name: nextval-creation, key: until, optional: true}
-            - name: CREATE_PEERS
-              valueFrom:
-                configMapKeyRef: {name: nextval-creation, key: peers, optional: true}
-            - name: NAMESPACE
-              valueFrom:
-                fieldRef:
-                  fieldPath: metadata.namespace
-            - name: NEXTVAL_ID
-              valueFrom:
-                fieldRef:
-                  fieldPath: metadata.name
-            - name: NODES
-              value: nextval-nodes.$(NAMESPACE).svc.cluster.local
-            - name: NEXTVAL_ADVERTISE
-              value: $(NEXTVAL_ID).$(NODES)
-            - name: NEXTVAL_RAFT
-              value: $(NEXTVAL_ID).$(NODES):7651
-            # The same for any number of nodes, so that adding a node restarts no other.
-            - name: NEXTVAL_JOIN
-              value: nextval-0.$(NODES):7651,nextval-1.$(NODES):7651,nextval-2.$(NODES):7651
-            - name: NEXTVAL_POSTGRES
-              value: 0.0.0.0:5432
-            # Use a subdirectory: the root of the volume is not owned by the node alone.
-            - name: NEXTVAL_DATA
-              value: /var/lib/nextval/data
-            - name: NEXTVAL_SUPERUSER_PASSWORD_FILE
-              value: /etc/nextval/password
-            - name: NEXTVAL_TLS_CERT
-              value: /etc/nextval/tls.crt
-            - name: NEXTVAL_TLS_KEY
-              value: /etc/nextval/tls.key
-            - name: NEXTVAL_TLS_CA
-              value: /etc/nextval/ca.crt
-            {{- if .Values.zones.fromPodLabel }}
-            - name: NEXTVAL_ZONE
-              valueFrom:
-                fieldRef:
-                  fieldPath: metadata.labels['topology.kubernetes.io/zone']
+            {{- /* A variable of `env` takes the place of the chart's, so that references to it resolve. */}}
+            {{- $added := deepCopy (.Values.env | default dict) }}
+            {{- range include "nextval.variables" . | fromYamlArray }}
+            - name: {{ .name }}
+              {{- if hasKey $added .name }}
+              value: {{ include "nextval.text" (get $added .name) }}
+              {{- $_ := unset $added .name }}
+              {{- else }}
+              {{- omit . "name" | toYaml | nindent 14 }}
+              {{- end }}
             {{- end }}
-            {{- if and .Values.backup.enabled (not .Values.backup.asSuperuser) }}
-            - name: NEXTVAL_DUMP_USER
-              value: backup
-            {{- end }}
-            {{- range $name, $value := .Values.env }}
+            {{- range $name, $value := $added }}
             - name: {{ $name }}
-              value: {{ kindIs "string" $value | ternary $value (toJson $value) | quote }}
+              value: {{ include "nextval.text" $value }}
             {{- end }}
           ports:
             - name: clients

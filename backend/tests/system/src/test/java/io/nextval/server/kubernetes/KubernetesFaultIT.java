@@ -3,7 +3,10 @@ package io.nextval.server.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.nextval.server.config.HostPort;
+import io.nextval.server.config.NodeConfig;
 import io.nextval.server.manual.OperatingPage;
+import io.nextval.server.node.Node;
 import io.nextval.testkit.ClientProcess;
 import io.nextval.testkit.Distribution;
 import io.nextval.testkit.Leftovers;
@@ -237,6 +240,70 @@ final class KubernetesFaultIT {
         runWithoutPods("helm uninstall nextval");
         assertThat(object("-n shop pvc/nextval-backup").text("spec"))
                 .contains("storage=30Gi", "storageClassName=slow");
+    }
+
+    @Test
+    void thePodsFitAPlatformWithItsOwnUsersDomainAndMachines() throws Exception {
+        runWithoutPods(
+                """
+                helm install nextval docker/chart -f - <<'END'
+                {userId: auto, clusterDomain: corp.example, nodeSelector: {disk: ssd}, backup: {enabled: true},
+                 tolerations: [{key: dedicated, operator: Exists}], env: {NEXTVAL_POSTGRES: '0.0.0.0:5433'}}
+                END
+                """);
+        for (String object : List.of("statefulset/nextval", "cronjob/nextval-backup")) {
+            assertThat(object(object).text("spec"))
+                    .contains("nodeSelector={disk=ssd}", "key=dedicated", "runAsNonRoot=true")
+                    .doesNotContain(
+                            "runAsUser", "runAsGroup", "fsGroup=", "cluster.local", "0.0.0.0:5432");
+        }
+        assertThat(nodeTemplate().variables("nextval-0"))
+                .containsEntry("NEXTVAL_POSTGRES", "0.0.0.0:5433");
+        assertThat(runWithoutPods("kubectl get jobs -o name")).isEmpty();
+        assertThat(runWithoutPods("! sh -x docker/create-cluster 1"))
+                .contains("nextval-2=nextval-2.nextval-nodes.default.svc.corp.example:7651");
+
+        runWithoutPods(HELM_UPGRADE + " --set userId=1000660000");
+        assertThat(nodeTemplate().text("spec.securityContext"))
+                .contains("runAsUser=1000660000", "fsGroup=1000660000");
+    }
+
+    /** The node listens on 127.0.0.3, which stands for the name of the pod nextval-3. */
+    @Test
+    void argoCdsHookFailsWhileADroppedPodServes() throws Exception {
+        HostPort any = new HostPort("127.0.0.1", 0);
+        NodeConfig config =
+                new NodeConfig(
+                        "n1",
+                        directory.resolve("n1"),
+                        any,
+                        null,
+                        any,
+                        new HostPort("127.0.0.3", 0),
+                        Map.of());
+        try (Node node = Node.start(config)) {
+            assertThat(node.awaitReady(Duration.ofMinutes(2))).isTrue();
+            assertThat(runWithoutPods("! " + guard(2, node))).contains("nextval-3 still serves");
+            assertThat(runWithoutPods(guard(4, node))).isEmpty();
+        }
+    }
+
+    private String guard(int nodes, Node node) throws Exception {
+        String rendered =
+                runWithoutPods(
+                        "helm template docker/chart -s templates/argocd-guard.yaml --set nodes="
+                                + nodes
+                                + " | tee guard.yaml");
+        runWithoutPods("kubectl create --dry-run=server -f guard.yaml");
+        String script =
+                new Manifest(new Yaml().load(rendered))
+                        .at("spec.template")
+                        .command()
+                        .get(2)
+                        .replace(
+                                "nextval-$i.$NODES:7652", "127.0.0.$i:" + node.httpAddress().port())
+                        .replace("/opt/nextval/bin/", "docker/");
+        return "sh " + Files.writeString(directory.resolve("guard.sh"), script);
     }
 
     /** A file of release 0.7.0. */
