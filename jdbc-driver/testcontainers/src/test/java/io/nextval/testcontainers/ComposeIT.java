@@ -22,8 +22,6 @@ import java.sql.DriverManager;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** The compose file as it is, with other ports: three nodes, of which one is killed. */
 @Testcontainers(disabledWithoutDocker = true)
@@ -36,8 +34,6 @@ class ComposeIT {
                     .resolve(
                             System.getProperty(
                                     "nextval.compose", "backend/distribution/docker/compose.yaml"));
-
-    private static final Pattern PASSWORD = Pattern.compile("is nextval, its password (\\w+)");
 
     /** The first message of a PostgreSQL client, which a server without TLS answers with N. */
     private static final byte[] SSL_REQUEST = {0, 0, 0, 8, 4, (byte) 210, 22, 47};
@@ -56,11 +52,11 @@ class ComposeIT {
             for (int port : compose.ports(Compose.POSTGRES)) {
                 assertThat(answer(port, SSL_REQUEST)).isEqualTo("N");
             }
-            Matcher password = PASSWORD.matcher(compose.run("logs", "--no-color"));
-            assertThat(password.find()).as("the password that was made up").isTrue();
+            String password =
+                    compose.run("exec", "-T", "n1", "cat", "/etc/nextval/password").strip();
+            assertThat(compose.run("logs", "--no-color")).doesNotContain(password);
             String url = "jdbc:nextval://" + compose.addresses() + "/public";
-            try (Connection connection =
-                    DriverManager.getConnection(url, "nextval", password.group(1))) {
+            try (Connection connection = DriverManager.getConnection(url, "nextval", password)) {
                 Numbers.execute(connection, "CREATE SEQUENCE orders");
                 draw(connection, 1, 100);
                 compose.run("kill", "n1");

@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nextval.server.config.ConfigLoader;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.NodeConfig;
+import io.nextval.server.config.TlsConfig;
+import io.nextval.server.security.tls.ServerTls;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.yaml.snakeyaml.Yaml;
@@ -15,6 +18,8 @@ import org.yaml.snakeyaml.Yaml;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -121,6 +126,50 @@ final class ManifestTest {
                     .map(port -> port.content().toString().replaceFirst("\\$\\{.*}:", ""))
                     .containsExactly("127.0.0.1:7650", "127.0.0.1:7652", "127.0.0.1:5432");
         }
+    }
+
+    private static Manifest service(String file, String name) throws IOException {
+        return new Manifest(new Yaml().load(Files.readString(Pod.DOCKER.resolve(file))))
+                .at("services." + name);
+    }
+
+    @Test
+    void composeAdmitsOnlyNodesWithItsPrivateCertificate(@TempDir Path volume) throws Exception {
+        Map<String, String> variables = new HashMap<>();
+        variables.put("NEXTVAL_CONFIG", Pod.DOCKER.resolve("container.properties").toString());
+        ((Map<?, ?>) service("compose.yaml", "n2").at("environment").content())
+                .forEach(
+                        (name, value) ->
+                                variables.put(
+                                        name.toString(),
+                                        value.toString()
+                                                .replace("/etc/nextval", volume.toString())));
+        NodeConfig config = ConfigLoader.load(Map.of(), variables);
+        assertThat(config.security().tls().mutualBetweenNodes()).isTrue();
+        assertThat(config.security().tls().mode()).isEqualTo(TlsConfig.Mode.OFF);
+
+        ProcessBuilder credentials =
+                new ProcessBuilder(
+                                service("compose.yaml", "credentials").list("command").stream()
+                                        .map(word -> word.content().toString())
+                                        .toList())
+                        .directory(volume.toFile());
+        assertThat(credentials.start().waitFor()).isZero();
+        ServerTls.of(config).close();
+        for (String secret : List.of("password", "node.key")) {
+            Path file = volume.resolve(secret);
+            String first = Files.readString(file);
+            assertThat(Files.getPosixFilePermissions(file))
+                    .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+            assertThat(credentials.start().waitFor()).isZero();
+            assertThat(file).hasContent(first);
+        }
+    }
+
+    @Test
+    void theNumberingsPortWithoutALoginStaysInItsContainer() throws IOException {
+        assertThat(service("compose-number.yaml", "number").text("command"))
+                .contains("--http=${NUMBER_HTTP:-127.0.0.1:7653}");
     }
 
     @Test

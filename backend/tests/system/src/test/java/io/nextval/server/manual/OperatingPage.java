@@ -73,7 +73,7 @@ public final class OperatingPage {
     public static String certificates(String names) throws IOException {
         String text = Files.readString(DOCS.resolve("operate/install.md"));
         int begin = text.indexOf("openssl req");
-        return text.substring(begin, text.indexOf("openssl rand", begin))
+        return text.substring(begin, text.indexOf("(umask", begin))
                 .replace("DNS:db1,DNS:db2,DNS:db3", "DNS:localhost,IP:127.0.0.1," + names);
     }
 

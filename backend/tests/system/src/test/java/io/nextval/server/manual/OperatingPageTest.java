@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.MatchResult;
@@ -85,5 +86,21 @@ final class OperatingPageTest {
         String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(said).doesNotContain("nextval.service");
         assertThat(process.waitFor()).isZero();
+    }
+
+    @Test
+    void theManualCreatesPasswordFilesForTheirOwnerAlone(@TempDir Path directory) throws Exception {
+        for (String page : List.of("install.md", "containers.md")) {
+            for (String line : Files.readAllLines(SourceTree.DOCS.resolve("operate/" + page))) {
+                if (line.contains("openssl rand")) {
+                    ProcessBuilder shell = new ProcessBuilder("sh", "-c", "umask 022; " + line);
+                    assertThat(shell.directory(directory.toFile()).start().waitFor()).isZero();
+                }
+            }
+        }
+        for (String file : List.of("password", "backup.password", "metrics.password")) {
+            assertThat(Files.getPosixFilePermissions(directory.resolve(file)))
+                    .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+        }
     }
 }
