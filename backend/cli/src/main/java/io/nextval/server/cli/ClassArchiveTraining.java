@@ -69,6 +69,6 @@ public final class ClassArchiveTraining {
     private static Node start(
             ClusterDirectory directory, ClusterLayout layout, ClusterLayout.Member member) {
         Map<Setting, String> settings = layout.settings(member, directory.path());
-        return Node.start(ConfigLoader.load(settings, Map.of()), line -> {});
+        return Node.start(ConfigLoader.load(settings, Map.of()));
     }
 }

@@ -97,7 +97,7 @@ public final class ServerCommand implements Callable<Integer> {
         if (parent != 0) {
             exitWith(parent);
         }
-        Node node = Node.start(config, streams.err()::println);
+        Node node = Node.start(config);
         Thread stop =
                 new Thread(
                         () -> {

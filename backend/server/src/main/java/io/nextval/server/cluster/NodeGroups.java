@@ -193,7 +193,8 @@ public final class NodeGroups implements AutoCloseable {
                         opened.replicas(),
                         this::answerStaleCheck,
                         others::answer,
-                        tls));
+                        tls,
+                        config.security().auth()));
         // Announce last: peers take a node that answers only this request for the first release.
         port.announce(peerList(known));
         boolean founds = known == null && config.peers().size() <= 1;
@@ -213,6 +214,7 @@ public final class NodeGroups implements AutoCloseable {
                     known.clusterId(),
                     known.id());
         }
+        directory.restrictLogs();
         if (staleGuard == null) {
             staleGuard =
                     new StaleDataDirectoryGuard(

@@ -1,6 +1,6 @@
 package io.nextval.server.config;
 
-/** How a client authenticates. */
+/** How a client authenticates, from the weakest method to the strongest. */
 public enum Auth {
     /** No authentication: the server trusts the name that the client gives. */
     TRUST,

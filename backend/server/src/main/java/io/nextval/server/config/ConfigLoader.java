@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -37,6 +38,12 @@ public final class ConfigLoader {
             Pattern.compile(
                     "NEXTVAL_([A-Z0-9_]+_)?(SERVICE_(HOST|PORT)(_.*)?|PORT(_[0-9]+_(TCP|UDP).*)?)");
 
+    private static final Pattern QUOTED = Pattern.compile("\"[^\"]*\"|'[^']*'");
+
+    /** A quote of any kind at either end, or what may be a comment after the value. */
+    private static final Pattern AMBIGUOUS =
+            Pattern.compile("^[\"'\u201e\\p{Pi}\\p{Pf}]|[\"']$|(^|\\s)#");
+
     private static final Logger LOG = LoggerFactory.getLogger(ConfigLoader.class);
 
     private final Map<Setting, Given> given = new EnumMap<>(Setting.class);
@@ -44,7 +51,20 @@ public final class ConfigLoader {
     private ConfigLoader() {}
 
     /** A value as text, and the name under which the operator gave it. */
-    private record Given(String text, String where) {}
+    private record Given(String text, String where) {
+        /**
+         * The text without its quotes, which a file of settings or of variables leaves in place.
+         */
+        String value() {
+            if (QUOTED.matcher(text).matches()) {
+                return text.substring(1, text.length() - 1);
+            } else if (AMBIGUOUS.matcher(text).find()) {
+                throw new IllegalArgumentException(
+                        "put the whole value in one pair of straight quotes, and a comment on a line of its own");
+            }
+            return text;
+        }
+    }
 
     /**
      * Reads and validates all settings.
@@ -117,7 +137,7 @@ public final class ConfigLoader {
             config =
                     new NodeConfig(
                             id,
-                            (Path) required(Setting.DATA),
+                            data(join.isEmpty()),
                             (HostPort) required(Setting.LISTEN),
                             (Advertised) value(Setting.ADVERTISE),
                             raft,
@@ -137,14 +157,57 @@ public final class ConfigLoader {
         return config;
     }
 
+    /**
+     * A node with an empty directory may create a cluster, whose sequences start again. So that
+     * directory must not depend on where the node was started.
+     */
+    private Path data(boolean mayCreateCluster) {
+        Given setting = given.get(Setting.DATA);
+        if (setting == null) {
+            throw refused(
+                    "the setting data is required: give the absolute path of the node's data"
+                            + " directory, as in --data /var/lib/nextval. If this node ran without"
+                            + " the setting before, its data is in the directory nextval-data below"
+                            + " its working directory");
+        }
+        Path data = (Path) required(Setting.DATA);
+        Path withQuotes = Path.of(setting.text()).toAbsolutePath();
+        if (!holdsNode(data) && holdsNode(withQuotes)) {
+            throw refused(
+                    "this node's data is in "
+                            + withQuotes
+                            + ", whose name includes the quotes of "
+                            + setting.where()
+                            + "; move that directory to "
+                            + data.toAbsolutePath());
+        } else if (mayCreateCluster && !data.isAbsolute() && !holdsNode(data)) {
+            throw refused(
+                    setting.where()
+                            + " is a relative path, and "
+                            + data.toAbsolutePath().normalize()
+                            + " holds no node's data. A new cluster would start every sequence again."
+                            + " Give the absolute path of the node's data, or of the directory for a new cluster");
+        }
+        return data;
+    }
+
+    private static boolean holdsNode(Path directory) {
+        return Files.exists(directory.resolve("node.properties"));
+    }
+
     private SecurityConfig security() {
         Path cert = (Path) value(Setting.TLS_CERT);
         Path key = (Path) value(Setting.TLS_KEY);
         Path ca = (Path) value(Setting.TLS_CA);
-        TlsConfig.Mode given = (TlsConfig.Mode) value(Setting.TLS);
+        TlsConfig.Mode mode = (TlsConfig.Mode) value(Setting.TLS);
         TlsConfig.Mode unsaid = cert == null ? TlsConfig.Mode.OFF : TlsConfig.Mode.REQUIRE;
-        Auth auth = (Auth) required(Setting.AUTH);
         Path password = (Path) value(Setting.SUPERUSER_PASSWORD_FILE);
+        Auth auth =
+                password != null && !given.containsKey(Setting.AUTH)
+                        ? Auth.SCRAM
+                        : (Auth) required(Setting.AUTH);
+        @SuppressWarnings("unchecked")
+        List<String> httpHosts = (List<String>) required(Setting.HTTP_HOSTS);
         if (password != null && auth != Auth.SCRAM) {
             LOG.warn("superuser_password_file is ignored: it requires auth=scram");
         }
@@ -154,8 +217,9 @@ public final class ConfigLoader {
                     (String) required(Setting.SUPERUSER),
                     password,
                     (Boolean) required(Setting.INSECURE),
-                    new TlsConfig(given == null ? unsaid : given, cert, key, ca),
-                    (String) value(Setting.DUMP_USER));
+                    new TlsConfig(mode == null ? unsaid : mode, cert, key, ca),
+                    (String) value(Setting.DUMP_USER),
+                    httpHosts);
         } catch (IllegalArgumentException e) {
             throw new StartupException(
                     StartupException.EXIT_USAGE, String.valueOf(e.getMessage()), e);
@@ -172,7 +236,7 @@ public final class ConfigLoader {
     private Object required(Setting setting) {
         Given value = given.get(setting);
         try {
-            return setting.type().parse(value == null ? setting.defaultValue() : value.text());
+            return setting.type().parse(value == null ? setting.defaultValue() : value.value());
         } catch (IllegalArgumentException e) {
             throw bad(setting, e);
         }
@@ -182,7 +246,7 @@ public final class ConfigLoader {
     private @Nullable Object value(Setting setting) {
         Given value = given.get(setting);
         String text = value == null ? setting.defaultValue() : value.text();
-        return text.isEmpty() ? null : required(setting);
+        return text.matches("|\"\"|''") ? null : required(setting);
     }
 
     private StartupException bad(Setting setting, IllegalArgumentException cause) {

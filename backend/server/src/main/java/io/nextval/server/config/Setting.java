@@ -16,9 +16,10 @@ public enum Setting {
                     + " removed from the cluster."),
     DATA(
             SettingType.PATH,
-            "nextval-data",
-            "Data directory, which holds the Raft logs and snapshots. It is created if it does not"
-                    + " exist. Only one node can use it at a time."),
+            "",
+            "Data directory, which holds the Raft logs and snapshots. Required. It is created if it"
+                    + " does not exist. A node creates a cluster only at an absolute path. Only one"
+                    + " node can use it at a time."),
     LISTEN(
             SettingType.ADDRESS,
             "127.0.0.1:7650",
@@ -42,6 +43,12 @@ public enum Setting {
                     + " checks. /health/live returns 200 while the process responds, and"
                     + " /health/ready while the node can serve clients. Port 0 selects a free"
                     + " port."),
+    HTTP_HOSTS(
+            SettingType.HOSTS,
+            "",
+            "Public DNS names by which clients reach a non-loopback HTTP endpoint with auth=trust,"
+                    + " besides those in advertise, listen, raft and http. It refuses other public"
+                    + " names, through which a web page could read it. * allows every name."),
     POSTGRES(
             SettingType.ADDRESS,
             "",
@@ -70,7 +77,9 @@ public enum Setting {
             "trust",
             "Client authentication method. trust: no authentication. scram: user name and password"
                     + " (SCRAM-SHA-256). cert: a client certificate whose common name is the user"
-                    + " name; requires tls_ca. Must be the same on every node."),
+                    + " name; requires tls_ca. The default is scram if superuser_password_file is"
+                    + " set. Must be the same on every node: a cluster admits no node with a weaker"
+                    + " method."),
     SUPERUSER(
             SettingType.USER,
             "nextval",
@@ -81,7 +90,7 @@ public enum Setting {
             "",
             "File whose first line is the password of the first superuser, for auth=scram. Use the"
                     + " same password on every node. If it is not set, one node generates a"
-                    + " password and prints it once to standard error."),
+                    + " password and writes it to the file initial-password in its data directory."),
     DUMP_USER(
             SettingType.USER,
             "",

@@ -5,7 +5,7 @@ import io.nextval.sql.error.SqlLimits;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.Locale;
+import java.util.List;
 
 /** What the value of a {@link Setting} looks like, and how to read it. */
 public enum SettingType {
@@ -60,6 +60,16 @@ public enum SettingType {
             return Peers.addresses(text);
         }
     },
+    HOSTS("HOST,…", "HOST,… without ports, or *") {
+        @Override
+        Object parse(String text) {
+            List<String> hosts = text.isEmpty() ? List.of() : List.of(text.split(" *, *", -1));
+            if (!hosts.stream().allMatch(host -> host.matches("\\*|[A-Za-z0-9._-]+"))) {
+                throw new IllegalArgumentException("an entry is not a host name");
+            }
+            return hosts;
+        }
+    },
     ZONE("NAME", NodeIds.ALLOWED) {
         @Override
         Object parse(String text) {
@@ -81,10 +91,10 @@ public enum SettingType {
     BOOLEAN("BOOLEAN", "true or false") {
         @Override
         Object parse(String text) {
-            if (!text.equals("true") && !text.equals("false")) {
+            if (!text.equalsIgnoreCase("true") && !text.equalsIgnoreCase("false")) {
                 throw new IllegalArgumentException("the value is not a boolean");
             }
-            return text.equals("true");
+            return text.equalsIgnoreCase("true");
         }
     },
     USER(
@@ -158,7 +168,7 @@ public enum SettingType {
 
     private static <E extends Enum<E>> E choice(Class<E> type, String text) {
         for (E constant : type.getEnumConstants()) {
-            if (constant.name().toLowerCase(Locale.ROOT).equals(text)) {
+            if (constant.name().equalsIgnoreCase(text)) {
                 return constant;
             }
         }

@@ -21,7 +21,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.UUID;
@@ -33,7 +36,7 @@ import java.util.function.Consumer;
 /**
  * Creates the first user of a cluster, from whichever node leads the catalog, and then stops. If
  * the outcome of its proposal is unknown, a node reads the users. Only the node whose verifier is
- * in the catalog announces the password, so at most one does.
+ * in the catalog keeps the file of a generated password.
  */
 final class FirstSuperuser implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(FirstSuperuser.class);
@@ -47,25 +50,25 @@ final class FirstSuperuser implements AutoCloseable {
 
     private final SecurityConfig security;
     private final GroupReplica catalog;
-    private final Consumer<String> announcement;
+    private final Path generatedFile;
     private final Consumer<StartupException> fatal;
     private final UUID clientId = UUID.randomUUID();
     private final Thread thread = new Thread(this::run, "first-superuser");
-    private @Nullable String password;
+    private boolean generated;
     private @Nullable String verifier;
 
     /**
-     * @param announcement receives the only text that contains a generated password
+     * @param data the data directory, which receives a generated password
      * @param fatal is called if the password file is invalid, or the catalog rejects the name
      */
     FirstSuperuser(
             SecurityConfig security,
             ClusterView view,
-            Consumer<String> announcement,
+            Path data,
             Consumer<StartupException> fatal) {
         this.security = security;
         this.catalog = view.replicas().get(GroupState.CATALOG_GROUP);
-        this.announcement = announcement;
+        this.generatedFile = data.resolve("initial-password");
         this.fatal = fatal;
         thread.setDaemon(true);
         thread.start();
@@ -95,6 +98,9 @@ final class FirstSuperuser implements AutoCloseable {
                 users = users();
             }
             users.forEach(this::announceIfOurs);
+            if (generated && !users.isEmpty()) {
+                deleteGenerated(); // another node has created the user
+            }
             return !users.isEmpty();
         } catch (ExecutionException | TimeoutException e) {
             LOG.debug("the catalog does not answer; retrying to create the first user", e);
@@ -150,8 +156,29 @@ final class FirstSuperuser implements AutoCloseable {
         for (int i = 0; i < PASSWORD_CHARS; i++) {
             made.append(ALPHABET.charAt(random.nextInt(ALPHABET.length())));
         }
-        password = made.toString();
-        return password;
+        try {
+            // Before the user exists, so that a crash cannot lose the password. Only its owner can
+            // read a temporary file.
+            Path file = Files.createTempFile(generatedFile.getParent(), "password", null);
+            Files.writeString(file, made + "\n", StandardOpenOption.SYNC);
+            Files.move(file, generatedFile, StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException e) {
+            throw new StartupException(
+                    StartupException.EXIT_DATA, generatedFile + " cannot be written: " + e, e);
+        }
+        generated = true;
+        return made.toString();
+    }
+
+    private void deleteGenerated() {
+        try {
+            Files.deleteIfExists(generatedFile);
+        } catch (IOException e) {
+            LOG.warn(
+                    "{} holds no valid password, and cannot be deleted: {}",
+                    generatedFile,
+                    e.toString());
+        }
     }
 
     private static String read(Path file) {
@@ -183,18 +210,12 @@ final class FirstSuperuser implements AutoCloseable {
                 "",
                 "CREATE USER " + user.name() + " SUPERUSER, the cluster's first",
                 AuditLog.OK);
-        String made = password;
-        if (made != null) {
-            password = null;
-            announcement.accept(
-                    "The first user of this cluster is "
-                            + user.name()
-                            + ", its password "
-                            + made
-                            + System.lineSeparator()
-                            + "The password is shown only once. Change it with: ALTER USER "
-                            + user.name()
-                            + " PASSWORD '...'");
+        if (generated) {
+            generated = false;
+            LOG.info(
+                    "the password of the first user, {}, is in {}; delete that file once you have read it",
+                    user.name(),
+                    generatedFile);
         }
         verifier = null;
     }

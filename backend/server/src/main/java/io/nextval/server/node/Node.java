@@ -46,7 +46,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -58,7 +57,6 @@ public final class Node implements AutoCloseable {
     private static final long READY_POLL_MILLIS = 20;
 
     private final NodeConfig config;
-    private final Consumer<String> announcement;
     private final Meters meters;
     private final Events events = new Events();
     private final CatalogLoginUsers loginUsers = new CatalogLoginUsers();
@@ -75,9 +73,8 @@ public final class Node implements AutoCloseable {
     private volatile @Nullable PostgresPort postgresPort;
     private volatile @Nullable HttpPort httpPort;
 
-    private Node(NodeConfig config, Consumer<String> announcement) {
+    private Node(NodeConfig config) {
         this.config = config;
-        this.announcement = announcement;
         this.meters = new Meters(new SlowCalls(config.slowCallMillis()));
     }
 
@@ -88,24 +85,7 @@ public final class Node implements AutoCloseable {
      *     operator; nothing is left behind
      */
     public static Node start(NodeConfig config) {
-        return start(
-                config,
-                password ->
-                        LOG.warn(
-                                "the generated password of the first user cannot be shown; set"
-                                        + " superuser_password_file"));
-    }
-
-    /**
-     * Starts a node.
-     *
-     * @param announcement is given, at most once in a cluster's life, the text for its operator
-     *     that holds the first user's password; it must show it only to the operator, and not keep
-     *     it
-     * @throws StartupException as {@link #start(NodeConfig)}
-     */
-    public static Node start(NodeConfig config, Consumer<String> announcement) {
-        Node node = new Node(config, announcement);
+        Node node = new Node(config);
         try {
             node.open();
             return node;
@@ -127,7 +107,12 @@ public final class Node implements AutoCloseable {
                 opened(
                         new HttpPort(
                                 config.http(),
-                                config.security(),
+                                config.security()
+                                        .withHttpHosts(
+                                                config.http().host(),
+                                                config.listen().host(),
+                                                config.raft().host(),
+                                                config.clientAddress(0).host()),
                                 authenticator,
                                 tls,
                                 () -> problem(ClusterView::notReady)));
@@ -181,7 +166,7 @@ public final class Node implements AutoCloseable {
         SequenceApi.serve(http, gateway);
         opened(http::awaitCalls); // a node that fails also lets the calls end before its groups
         if (needsUsers()) {
-            opened(new FirstSuperuser(config.security(), joined, announcement, this::fail));
+            opened(new FirstSuperuser(config.security(), joined, config.data(), this::fail));
         }
         joinedGroups = groups;
         view = joined;

@@ -5,7 +5,7 @@
  *
  * <p>The client port is bound before the groups are opened, so that its address can be advertised;
  * until then {@code GatedHandler} redirects clients. {@code FirstSuperuser} creates the first user
- * of a new cluster and shows a generated password once. That password must never be logged.
+ * of a new cluster and writes a generated password to a file. That password must never be logged.
  */
 @NullMarked
 package io.nextval.server.node;

@@ -23,21 +23,30 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
 @Timeout(30)
 final class ConfigLoaderTest {
     private static final String PEERS = "n1=a:1,n2=b:1,n3=c:1";
+    private static final Path DATA = Path.of("data").toAbsolutePath();
+
+    /** Loads settings that name a data directory. */
+    private static NodeConfig load(Map<Setting, String> options, Map<String, String> environment) {
+        Map<String, String> variables = new HashMap<>(environment);
+        variables.put("NEXTVAL_DATA", DATA.toString());
+        return ConfigLoader.load(options, variables);
+    }
 
     @Test
-    void hasDefaultsForEverything() {
-        NodeConfig config = ConfigLoader.load(Map.of(), Map.of());
+    void hasDefaultsForEverythingButTheDataDirectory() {
+        NodeConfig config = load(Map.of(), Map.of());
         assertThat(config)
                 .isEqualTo(
                         new NodeConfig(
                                 "n1",
-                                Path.of("nextval-data"),
+                                DATA,
                                 new HostPort("127.0.0.1", 7650),
                                 null,
                                 new HostPort("127.0.0.1", 7651),
@@ -60,7 +69,7 @@ final class ConfigLoaderTest {
                         insecure = true
                         """);
         NodeConfig config =
-                ConfigLoader.load(
+                load(
                         Map.of(Setting.CONFIG, file.toString(), Setting.ID, "of-option"),
                         Map.of("NEXTVAL_ID", "of-env", "NEXTVAL_LISTEN", "env:1", "PATH", "/bin"));
         assertThat(config.id()).isEqualTo("of-option");
@@ -72,7 +81,7 @@ final class ConfigLoaderTest {
     @Test
     void takesTheFileFromTheEnvironment(@TempDir Path directory) throws IOException {
         Path file = file(directory, "advertise = example.org\n");
-        NodeConfig config = ConfigLoader.load(Map.of(), Map.of("NEXTVAL_CONFIG", file.toString()));
+        NodeConfig config = load(Map.of(), Map.of("NEXTVAL_CONFIG", file.toString()));
         assertThat(config.clientAddress(1)).hasToString("example.org:1");
     }
 
@@ -84,7 +93,7 @@ final class ConfigLoaderTest {
         "[::1]:17650, [::1]:17650"
     })
     void tellsClientsTheAdvertisedAddress(String advertise, String expected) {
-        NodeConfig config = ConfigLoader.load(Map.of(Setting.ADVERTISE, advertise), Map.of());
+        NodeConfig config = load(Map.of(Setting.ADVERTISE, advertise), Map.of());
         assertThat(config.clientAddress(7650)).hasToString(expected);
         assertThat(config.advertised()).hasToString(advertise);
     }
@@ -92,7 +101,7 @@ final class ConfigLoaderTest {
     @Test
     void takesTheRaftAddressFromThePeers() {
         NodeConfig config =
-                ConfigLoader.load(
+                load(
                         Map.of(Setting.ID, "n2", Setting.PEERS, PEERS, Setting.INSECURE, "true"),
                         Map.of());
         assertThat(config.raft()).hasToString("b:1");
@@ -108,7 +117,7 @@ final class ConfigLoaderTest {
     @ValueSource(strings = {"n2", "n4"})
     void aNodeWithPeersAndJoinOnlyJoins(String id) {
         NodeConfig config =
-                ConfigLoader.load(
+                load(
                         Map.of(Setting.ID, id, Setting.PEERS, PEERS, Setting.INSECURE, "true"),
                         Map.of("NEXTVAL_JOIN", "a:1"));
         assertThat(config.peers()).isEmpty();
@@ -118,7 +127,7 @@ final class ConfigLoaderTest {
 
     @Test
     void readsNoPeersAsASingleNode() {
-        assertThat(ConfigLoader.load(Map.of(Setting.PEERS, ""), Map.of()).single()).isTrue();
+        assertThat(load(Map.of(Setting.PEERS, ""), Map.of()).single()).isTrue();
     }
 
     @ParameterizedTest
@@ -140,7 +149,6 @@ final class ConfigLoaderTest {
                 "ADVERTISE | [::1]       | the port is missing",
                 "AUTH   | md5            | the value is not recognized; allowed: trust, scram or"
                         + " cert",
-                "AUTH   | SCRAM          | the value is not recognized",
                 "TLS    | on             | the value is not recognized; allowed: off, optional or"
                         + " require",
                 "INSECURE | yes          | the value is not a boolean",
@@ -161,7 +169,7 @@ final class ConfigLoaderTest {
                 "PEERS  | n2=a:1,n3=b:1  | this node's id n1 is not among the peers: [n2, n3]"
             })
     void refusesABadValueWithItsNameAndWhatIsAllowed(Setting setting, String value, String why) {
-        assertThatThrownBy(() -> ConfigLoader.load(Map.of(setting, value), Map.of()))
+        assertThatThrownBy(() -> load(Map.of(setting, value), Map.of()))
                 .isInstanceOfSatisfying(
                         StartupException.class, e -> assertThat(e.exitCode()).isEqualTo(2))
                 .hasMessageContaining("'" + value + "'")
@@ -172,28 +180,23 @@ final class ConfigLoaderTest {
 
     @Test
     void refusesARaftAddressThatThePeersContradict() {
-        assertThatThrownBy(
-                        () ->
-                                ConfigLoader.load(
-                                        Map.of(Setting.PEERS, PEERS, Setting.RAFT, "a:2"),
-                                        Map.of()))
+        assertThatThrownBy(() -> load(Map.of(Setting.PEERS, PEERS, Setting.RAFT, "a:2"), Map.of()))
                 .isInstanceOf(StartupException.class)
                 .hasMessageContaining("the list gives a:1 for n1, but its Raft address is a:2");
     }
 
     @Test
     void reportsTheSourceOfAnInvalidValue(@TempDir Path directory) throws IOException {
-        assertThatThrownBy(() -> ConfigLoader.load(Map.of(), Map.of("NEXTVAL_HTTP", "x")))
+        assertThatThrownBy(() -> load(Map.of(), Map.of("NEXTVAL_HTTP", "x")))
                 .hasMessageContaining("bad value 'x' for NEXTVAL_HTTP");
         Path file = file(directory, "http=y");
-        assertThatThrownBy(
-                        () -> ConfigLoader.load(Map.of(Setting.CONFIG, file.toString()), Map.of()))
+        assertThatThrownBy(() -> load(Map.of(Setting.CONFIG, file.toString()), Map.of()))
                 .hasMessageContaining("bad value 'y' for http in " + file);
     }
 
     @Test
     void refusesAnUnknownVariableAndNamesTheNearest() {
-        assertThatThrownBy(() -> ConfigLoader.load(Map.of(), Map.of("NEXTVAL_LISTN", "h:1")))
+        assertThatThrownBy(() -> load(Map.of(), Map.of("NEXTVAL_LISTN", "h:1")))
                 .isInstanceOf(StartupException.class)
                 .hasMessage(
                         "unknown environment variable NEXTVAL_LISTN; did you mean NEXTVAL_LISTEN?");
@@ -212,7 +215,7 @@ final class ConfigLoaderTest {
                 "NEXTVAL_CLIENTS_SERVICE_PORT"
             })
     void ignoresVariablesOfTheLauncherAndOfContainerOrchestrators(String name) {
-        assertThat(ConfigLoader.load(Map.of(), Map.of(name, "whatever")).id()).isEqualTo("n1");
+        assertThat(load(Map.of(), Map.of(name, "whatever")).id()).isEqualTo("n1");
     }
 
     @ParameterizedTest
@@ -226,8 +229,7 @@ final class ConfigLoaderTest {
     void refusesABadFile(String content, String why, String more, @TempDir Path directory)
             throws IOException {
         Path file = file(directory, content.replace("\\n", "\n"));
-        assertThatThrownBy(
-                        () -> ConfigLoader.load(Map.of(Setting.CONFIG, file.toString()), Map.of()))
+        assertThatThrownBy(() -> load(Map.of(Setting.CONFIG, file.toString()), Map.of()))
                 .isInstanceOfSatisfying(
                         StartupException.class, e -> assertThat(e.exitCode()).isEqualTo(2))
                 .hasMessageContaining(why)
@@ -249,15 +251,9 @@ final class ConfigLoaderTest {
     @Test
     void refusesAFileThatIsMissingOrNotText(@TempDir Path directory) throws IOException {
         Path missing = directory.resolve("missing");
-        assertThatThrownBy(
-                        () ->
-                                ConfigLoader.load(
-                                        Map.of(Setting.CONFIG, missing.toString()), Map.of()))
+        assertThatThrownBy(() -> load(Map.of(Setting.CONFIG, missing.toString()), Map.of()))
                 .hasMessage("the configuration file " + missing + " does not exist");
-        assertThatThrownBy(
-                        () ->
-                                ConfigLoader.load(
-                                        Map.of(Setting.CONFIG, directory.toString()), Map.of()))
+        assertThatThrownBy(() -> load(Map.of(Setting.CONFIG, directory.toString()), Map.of()))
                 .hasMessageContaining("cannot read the configuration file " + directory);
     }
 
@@ -268,9 +264,7 @@ final class ConfigLoaderTest {
     @Test
     void requiresTlsWhenACertificateIsSet() {
         SecurityConfig security =
-                ConfigLoader.load(
-                                Map.of(Setting.TLS_CERT, "c.pem", Setting.TLS_KEY, "k.pem"),
-                                Map.of())
+                load(Map.of(Setting.TLS_CERT, "c.pem", Setting.TLS_KEY, "k.pem"), Map.of())
                         .security();
         assertThat(security.tls())
                 .isEqualTo(
@@ -306,7 +300,7 @@ final class ConfigLoaderTest {
             String[] parts = option.split("=", 2);
             options.put(Setting.valueOf(parts[0]), parts[1]);
         }
-        assertThatThrownBy(() -> ConfigLoader.load(options, Map.of()))
+        assertThatThrownBy(() -> load(options, Map.of()))
                 .isInstanceOfSatisfying(
                         StartupException.class, e -> assertThat(e.exitCode()).isEqualTo(2))
                 .hasMessageContaining(why);
@@ -320,11 +314,11 @@ final class ConfigLoaderTest {
         logged.start();
         logger.addAppender(logged);
         try {
-            Map<Setting, String> trust = Map.of(Setting.SUPERUSER_PASSWORD_FILE, "f");
-            assertThat(ConfigLoader.load(trust, Map.of()).security().auth()).isEqualTo(Auth.TRUST);
+            Map<Setting, String> trust =
+                    Map.of(Setting.SUPERUSER_PASSWORD_FILE, "f", Setting.AUTH, "trust");
+            assertThat(load(trust, Map.of()).security().auth()).isEqualTo(Auth.TRUST);
             assertThat(logged.list).hasSize(1).first().asString().contains("requires auth=scram");
-            ConfigLoader.load(
-                    Map.of(Setting.SUPERUSER_PASSWORD_FILE, "f", Setting.AUTH, "scram"), Map.of());
+            load(Map.of(Setting.SUPERUSER_PASSWORD_FILE, "f", Setting.AUTH, "scram"), Map.of());
             assertThat(logged.list).hasSize(1);
         } finally {
             logger.detachAppender(logged);
@@ -336,7 +330,7 @@ final class ConfigLoaderTest {
     void aSingleNodeInAContainerIsOpenToClientsOnly() {
         Path file = SourceTree.DOCKER.resolve("container.properties");
         Map<String, String> environment = Map.of("NEXTVAL_CONFIG", file.toString());
-        NodeConfig config = ConfigLoader.load(Map.of(), environment);
+        NodeConfig config = load(Map.of(), environment);
         assertThat(config.listen()).hasToString("0.0.0.0:7650");
         assertThat(config.raft()).hasToString("127.0.0.1:7651");
     }
@@ -345,7 +339,7 @@ final class ConfigLoaderTest {
     void allowsRemoteAccessWithAuthenticationOrWithInsecure() {
         String open = "0.0.0.0:7650";
         Map<Setting, String> login = Map.of(Setting.LISTEN, open, Setting.AUTH, "scram");
-        assertThat(ConfigLoader.load(login, Map.of()).security().auth()).isEqualTo(Auth.SCRAM);
+        assertThat(load(login, Map.of()).security().auth()).isEqualTo(Auth.SCRAM);
         Map<Setting, String> meant =
                 Map.of(
                         Setting.LISTEN,
@@ -354,7 +348,7 @@ final class ConfigLoaderTest {
                         "n1=192.0.2.1:1,n2=192.0.2.2:1",
                         Setting.INSECURE,
                         "true");
-        assertThat(ConfigLoader.load(meant, Map.of()).security().insecure()).isTrue();
+        assertThat(load(meant, Map.of()).security().insecure()).isTrue();
         Map<Setting, String> proven =
                 Map.of(
                         Setting.PEERS,
@@ -365,7 +359,83 @@ final class ConfigLoaderTest {
                         "k",
                         Setting.TLS_CA,
                         "a");
-        assertThat(ConfigLoader.load(proven, Map.of()).security().tls().mutualBetweenNodes())
-                .isTrue();
+        assertThat(load(proven, Map.of()).security().tls().mutualBetweenNodes()).isTrue();
+    }
+
+    @Test
+    void aPasswordFileTurnsAuthenticationOn() {
+        assertThat(load(Map.of(Setting.SUPERUSER_PASSWORD_FILE, "f"), Map.of()).security().auth())
+                .isEqualTo(Auth.SCRAM);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"%s", "\"%s\"", "'%s'"})
+    void readsWordsInAnyCaseAndValuesInQuotes(String form, @TempDir Path directory)
+            throws IOException {
+        Path file =
+                file(
+                        directory,
+                        "auth = %1$s\ninsecure = %1$s\nsuperuser = %1$s\n"
+                                .formatted(form)
+                                .formatted("SCRAM", "FALSE", "Ann Lee"));
+        NodeConfig config =
+                load(
+                        Map.of(Setting.CONFIG, file.toString()),
+                        Map.of(
+                                "NEXTVAL_SLOW_CALL",
+                                form.formatted("5"),
+                                "NEXTVAL_TLS",
+                                form.formatted("Off")));
+        assertThat(config.security())
+                .isEqualTo(new SecurityConfig(Auth.SCRAM, "Ann Lee", null, false, TlsConfig.OFF));
+        assertThat(config.slowCallMillis()).isEqualTo(5);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "\"boss",
+                "'boss\"",
+                "\"",
+                "\u201cboss\u201d",
+                "boss # the first",
+                "\"boss\" # or \"chief\""
+            })
+    void refusesAValueThatCouldBeReadInTwoWays(String value, @TempDir Path directory)
+            throws IOException {
+        Path file = file(directory, "superuser = " + value);
+        assertThatThrownBy(() -> load(Map.of(Setting.CONFIG, file.toString()), Map.of()))
+                .isInstanceOf(StartupException.class)
+                .hasMessageContaining("bad value '" + value + "' for superuser in " + file);
+    }
+
+    @Test
+    void takesANumberSignInQuotesAsText(@TempDir Path directory) throws IOException {
+        Path file = file(directory, "superuser = \"boss #1\"");
+        assertThat(load(Map.of(Setting.CONFIG, file.toString()), Map.of()).security().superuser())
+                .isEqualTo("boss #1");
+    }
+
+    @Test
+    void requiresADataDirectory() {
+        assertThatThrownBy(() -> ConfigLoader.load(Map.of(), Map.of()))
+                .isInstanceOfSatisfying(
+                        StartupException.class, e -> assertThat(e.exitCode()).isEqualTo(2))
+                .hasMessageContaining("the setting data is required");
+    }
+
+    @Test
+    void aRelativeDataDirectoryNeverCreatesACluster(@TempDir Path directory) throws IOException {
+        Path relative = Path.of("").toAbsolutePath().relativize(directory);
+        Map<Setting, String> options = Map.of(Setting.DATA, relative.toString());
+        assertThatThrownBy(() -> ConfigLoader.load(options, Map.of()))
+                .isInstanceOf(StartupException.class)
+                .hasMessageContaining("--data is a relative path")
+                .hasMessageContaining(directory.toString());
+
+        assertThat(ConfigLoader.load(options, Map.of("NEXTVAL_JOIN", "a:1")).data())
+                .isEqualTo(relative);
+        Files.createFile(directory.resolve("node.properties"));
+        assertThat(ConfigLoader.load(options, Map.of()).data()).isEqualTo(relative);
     }
 }

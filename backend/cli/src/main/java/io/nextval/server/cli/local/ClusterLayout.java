@@ -155,7 +155,7 @@ public record ClusterLayout(List<Member> members) {
     public Map<Setting, String> settings(Member member, Path directory) {
         Map<Setting, String> settings = new EnumMap<>(Setting.class);
         settings.put(Setting.ID, member.id());
-        settings.put(Setting.DATA, directory.resolve(member.id()).toString());
+        settings.put(Setting.DATA, directory.toAbsolutePath().resolve(member.id()).toString());
         settings.put(Setting.LISTEN, member.client().toString());
         settings.put(Setting.RAFT, member.raft().toString());
         settings.put(Setting.HTTP, member.http().toString());

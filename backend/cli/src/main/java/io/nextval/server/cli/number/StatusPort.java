@@ -22,11 +22,12 @@ import java.util.stream.Collectors;
 final class StatusPort implements AutoCloseable {
     private static final SecurityConfig WITHOUT_LOGIN =
             new SecurityConfig(
-                    SecurityConfig.TRUST.auth(),
-                    SecurityConfig.SUPERUSER,
-                    null,
-                    true,
-                    TlsConfig.OFF);
+                            SecurityConfig.TRUST.auth(),
+                            SecurityConfig.SUPERUSER,
+                            null,
+                            true,
+                            TlsConfig.OFF)
+                    .withHttpHosts("*");
 
     private final HttpPort port;
 

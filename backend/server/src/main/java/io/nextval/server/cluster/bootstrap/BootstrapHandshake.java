@@ -2,6 +2,7 @@ package io.nextval.server.cluster.bootstrap;
 
 import io.nextval.server.cluster.directory.LostDirectoryMessages;
 import io.nextval.server.cluster.directory.NodeIdentity;
+import io.nextval.server.config.Auth;
 import io.nextval.server.config.NodeConfig;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.consensus.peers.PeerClient;
@@ -74,7 +75,8 @@ final class BootstrapHandshake {
      * @param incarnation the id of this node's data directory
      * @param stopped cancels the wait
      * @return null if cancelled
-     * @throws StartupException if this node has the wrong peer list or has lost its data
+     * @throws StartupException if this node has the wrong peer list, has weaker authentication than
+     *     a peer, or has lost its data
      */
     static @Nullable Agreement await(
             RaftNode raft,
@@ -132,6 +134,7 @@ final class BootstrapHandshake {
                     continue;
                 }
                 agreeing++;
+                checkAuth(peer);
                 answered.put(
                         peer,
                         NodeIntroduction.parse(client.question(peer, NodeIntroduction.QUESTION)));
@@ -141,6 +144,15 @@ final class BootstrapHandshake {
             }
         }
         port.announce(new PeerList(agreeing * 2 > config.peers().size(), peerList));
+    }
+
+    private void checkAuth(String peer) throws IOException {
+        Auth theirs = AuthCheck.parse(client.questionOrNothing(peer, AuthCheck.QUESTION));
+        String refusal =
+                theirs == null ? "" : AuthCheck.refusal(config.security().auth(), peer, theirs);
+        if (!refusal.isEmpty()) {
+            throw new StartupException(StartupException.EXIT_USAGE, refusal);
+        }
     }
 
     /**

@@ -10,6 +10,7 @@ import io.nextval.server.command.BatchCodec;
 import io.nextval.server.command.ClusterVersion;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.value.NodeRecord;
+import io.nextval.server.config.Auth;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.consensus.peers.PeerClient;
 import io.nextval.server.consensus.peers.PeerRequests;
@@ -57,18 +58,22 @@ public final class ControlRequestHandler implements UnaryOperator<String> {
     private final UnaryOperator<String> staleCheck;
     private final UnaryOperator<String> status;
     private final ServerTls tls;
+    private final Auth auth;
 
     /**
      * @param groups this node's replicas; empty while it belongs to no cluster
      * @param staleCheck answers the requests of a peer's {@link StaleDataDirectoryGuard}
      * @param status answers the requests of a peer's {@link PeerStatusExchange}
+     * @param auth how this node authenticates clients
      */
     public ControlRequestHandler(
             Supplier<NodeIntroduction> introduction,
             List<GroupReplica> groups,
             UnaryOperator<String> staleCheck,
             UnaryOperator<String> status,
-            ServerTls tls) {
+            ServerTls tls,
+            Auth auth) {
+        this.auth = auth;
         this.tls = tls;
         this.introduction = introduction;
         this.groups = groups;
@@ -91,6 +96,8 @@ public final class ControlRequestHandler implements UnaryOperator<String> {
     public String apply(String question) {
         if (question.equals(NodeIntroduction.QUESTION)) {
             return introduction.get().toText();
+        } else if (question.equals(AuthCheck.QUESTION)) {
+            return auth.name();
         } else if (PeerStatusExchange.isStatusRequest(question)) {
             return status.apply(question);
         } else if (groups.isEmpty()) {
@@ -133,6 +140,10 @@ public final class ControlRequestHandler implements UnaryOperator<String> {
                     return "this node runs an older release than the cluster, and could not read its log; install the release of the other nodes";
                 }
             }
+            String refusal = auth == Auth.TRUST ? "" : checkAuth(command.node());
+            if (!refusal.isEmpty()) {
+                return refusal;
+            }
             Answer answer = groups.get(0).submit(command).get(WAIT_SECONDS, TimeUnit.SECONDS);
             return answer instanceof Answer.Rejected no ? PeerRequests.text(no) : YES;
         } catch (ExecutionException | TimeoutException e) {
@@ -141,6 +152,25 @@ public final class ControlRequestHandler implements UnaryOperator<String> {
             Thread.currentThread().interrupt();
         }
         return LATER + " its catalog has no leader that answers";
+    }
+
+    /** Returns the reply to a node that may have weaker authentication; empty if it has not. */
+    private String checkAuth(NodeRecord node) throws InterruptedException {
+        try (PeerClient client =
+                PeerClient.asking(Map.of(node.id(), HostPort.parse(node.raftAddress())), tls)) {
+            Auth theirs =
+                    AuthCheck.parse(
+                            client.questioned(node.id(), AuthCheck.QUESTION, VERSION_MILLIS).get());
+            // Not a refusal: during a rolling upgrade, a member of the node's own release admits
+            // it.
+            return theirs == null
+                    ? LATER
+                            + " this node runs an older release, which does not report its setting auth; install the release of the other nodes"
+                    : AuthCheck.refusal(theirs, introduction.get().id(), auth);
+        } catch (ExecutionException e) {
+            LOG.debug("{} does not report its authentication method", node.id(), e);
+            return LATER + " it cannot reach this node at " + node.raftAddress();
+        }
     }
 
     /** Asks a node for its version. All releases before 0.3.0 count as 0.2.0. */

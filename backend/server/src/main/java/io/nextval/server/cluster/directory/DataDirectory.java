@@ -30,6 +30,7 @@ import java.util.stream.Stream;
  *   node.properties          {@link NodeIdentity}
  *   raft/                    one directory per group, written by Ratis
  *   peers                    {@link PeerLogs}
+ *   initial-password         the first user's password, if this node has generated it
  *   refused                  why no node may use the directory again, see {@link #refuse}
  * </pre>
  */
@@ -79,6 +80,14 @@ public final class DataDirectory implements AutoCloseable {
 
     public Path raft() {
         return directory.resolve("raft");
+    }
+
+    /**
+     * Restricts the logs and snapshots, which hold password verifiers, to their owner. A data
+     * directory that has unrelated files stays open to other users.
+     */
+    public void restrictLogs() {
+        DirectoryPermissions.restrict(raft());
     }
 
     /**

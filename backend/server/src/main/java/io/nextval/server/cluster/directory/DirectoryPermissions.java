@@ -26,6 +26,7 @@ final class DirectoryPermissions {
     private static final List<String> EXPECTED_FILES =
             List.of(
                     "lock",
+                    "initial-password",
                     "node.properties",
                     "node.properties.tmp",
                     "incarnation.properties",
@@ -53,8 +54,17 @@ final class DirectoryPermissions {
                     directory);
             return;
         }
+        restrict(directory);
+    }
+
+    /** Sets mode 700 if the file system supports it. */
+    static void restrict(Path directory) {
+        PosixFileAttributeView view =
+                Files.getFileAttributeView(directory, PosixFileAttributeView.class);
         try {
-            view.setPermissions(OWNER);
+            if (view != null) {
+                view.setPermissions(OWNER);
+            }
         } catch (IOException e) {
             LOG.warn(
                     "the data directory {} is accessible to other users, and its permissions"

@@ -4,6 +4,8 @@ import io.netty.util.NetUtil;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.List;
+
 /** Checks the Host header, with or without a port number. Stateless. */
 final class HostHeader {
     private HostHeader() {}
@@ -19,6 +21,21 @@ final class HostHeader {
                 || (host.startsWith("[")
                         && host.endsWith("]")
                         && NetUtil.isValidIpV6Address(host.substring(1, host.length() - 1)));
+    }
+
+    /**
+     * Returns true unless the header is a name that a stranger could have in the public DNS. Names
+     * without a dot, and those in the reserved domains, exist only in the user's own network.
+     *
+     * @param own public names that belong to the user; {@code *} stands for all
+     */
+    static boolean isPrivateOrOwn(@Nullable String header, List<String> own) {
+        if (header == null || own.contains("*") || isAddressOrLocalhost(header)) {
+            return true; // a browser always sends the header
+        }
+        String host = header.replaceFirst(":[0-9]*$", "");
+        return host.matches("(?i)[^.]+|.+\\.(internal|local|localhost)\\.?")
+                || own.stream().anyMatch(host::equalsIgnoreCase);
     }
 
     /** Returns true if the header is a syntactically valid host with an optional port. */

@@ -32,6 +32,7 @@ import java.util.function.Function;
  * <p>On loopback, a request without a password may see every page. A foreign page in a local
  * browser could read the replies by DNS rebinding, so the Host header must be an IP address or
  * localhost. On any other address, the port requires the same login as the client port, over TLS.
+ * If {@code insecure} leaves it without a login, it refuses the public names that are not its own.
  *
  * <p>API requests can change state, so they require that login on loopback too. A foreign page can
  * do harm without reading the reply, so cross-site requests that change state are rejected.
@@ -130,7 +131,14 @@ final class HttpAuthorizer implements AutoCloseable {
                             "the Host header must be an IP address or localhost, to prevent DNS"
                                     + " rebinding");
         } else if (security.insecure()) {
-            return null;
+            String host = request.headers().get(HttpHeaderNames.HOST);
+            return authenticator.auth() != Auth.TRUST
+                            || HostHeader.isPrivateOrOwn(host, security.httpHosts())
+                    ? null
+                    : HttpReply.text(
+                            403,
+                            "the Host header is a public DNS name that this node does not know, as in"
+                                    + " DNS rebinding; if the name is yours, add it to the setting http_hosts");
         } else if (authenticator.auth() == Auth.TRUST) {
             return HttpReply.text(
                     403,

@@ -246,6 +246,7 @@ public final class ClusterSource implements QuerySource {
             case ADVERTISE -> config.advertised() == null ? "" : config.advertised().toString();
             case RAFT -> config.raft().toString();
             case HTTP -> config.http().toString();
+            case HTTP_HOSTS -> String.join(",", config.security().httpHosts());
             case POSTGRES -> config.postgres() == null ? "" : config.postgres().toString();
             case PEERS -> peers(config.peers());
             case JOIN ->

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.nextval.server.command.AssignSlotsCommand;
 import io.nextval.server.command.value.NodeRecord;
+import io.nextval.server.config.Auth;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.consensus.raft.RaftNode;
@@ -54,7 +55,8 @@ class ControlRequestHandlerTest {
                             n1.replicas(),
                             UnaryOperator.identity(),
                             UnaryOperator.identity(),
-                            ServerTls.OFF);
+                            ServerTls.OFF,
+                            Auth.TRUST);
             NodeRecord n2 =
                     new NodeRecord(
                             "n2", UUID.randomUUID(), "127.0.0.1:1", "127.0.0.1", 2, "127.0.0.1:3");

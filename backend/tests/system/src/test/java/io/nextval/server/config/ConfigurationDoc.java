@@ -20,6 +20,8 @@ final class ConfigurationDoc {
                is in UTF-8 or UTF-16. `conf/nextval.properties` in the distribution is a template that
                lists the defaults and allowed values.
 
+            In a variable or in the file, a value may be in quotes. Words such as `true` and `scram`
+            may be in any case. A comment needs a line of its own.
             A node refuses to start if a name is unknown or a value is invalid.
             See also [installation](../operate/install.md), [authentication](../operate/security.md),
             [TLS](../operate/tls.md), [logging](../operate/monitor.md) and
@@ -102,7 +104,8 @@ final class ConfigurationDoc {
     /** The short form. The properties file has the full description. */
     private static String value(SettingType type) {
         return switch (type) {
-            case PATH, ADDRESS, ADDRESSES, ADVERTISED, PEERS, USER -> code(type.placeholder());
+            case PATH, ADDRESS, ADDRESSES, ADVERTISED, PEERS, HOSTS, USER ->
+                    code(type.placeholder());
             case NODE_ID, ZONE, AUTH, TLS, BOOLEAN, VALIDITY, MILLIS -> type.allowed();
         };
     }

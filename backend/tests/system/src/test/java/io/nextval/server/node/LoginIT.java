@@ -37,18 +37,16 @@ import org.junit.jupiter.api.io.TempDir;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.UUID;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** The creation of a cluster's first user, and later logins through the driver. */
 @Timeout(240)
@@ -56,10 +54,8 @@ import java.util.regex.Pattern;
 final class LoginIT {
     private static final String WRONG_PASSWORD = "outcome=\"28P01 wrong password\"";
     private static final Duration LIMIT = Duration.ofSeconds(60);
-    private static final Pattern ANNOUNCED = Pattern.compile("is (\\S+), its password (\\S+)");
     private static final HostPort ANY = new HostPort("127.0.0.1", 0);
 
-    private final List<String> announced = new ArrayList<>();
     private final AuditLines audit = new AuditLines();
     private @Nullable Node running;
 
@@ -71,7 +67,7 @@ final class LoginIT {
                         .with(
                                 new SecurityConfig(
                                         Auth.SCRAM, "boss", passwordFile, false, TlsConfig.OFF));
-        Node node = Node.start(config, announced::add);
+        Node node = Node.start(config);
         running = node;
         assertThat(node.awaitReady(LIMIT)).isTrue();
         return node;
@@ -123,26 +119,42 @@ final class LoginIT {
         assertThat(login(node, "boss", "top secret")).isInstanceOf(Welcome.class);
         assertRefused(node, "boss", "second line");
         assertRefused(node, "nextval", "top secret");
-        assertThat(announced).isEmpty();
+        assertThat(generated()).doesNotExist();
         await().atMost(LIMIT).until(() -> !audit.with("first").isEmpty());
         assertThat(audit.with("first")).hasSize(1).first().asString().contains("boss SUPERUSER");
         assertThat(audit.with("top secret")).isEmpty();
     }
 
     @Test
-    void generatesAPasswordAndPrintsItOncePerCluster() throws Exception {
+    void writesAGeneratedPasswordToAPrivateFileOncePerCluster() throws Exception {
         Node first = start(null);
-        await().atMost(LIMIT).until(() -> !announced.isEmpty());
-        assertThat(announced).hasSize(1);
-        Matcher told = ANNOUNCED.matcher(announced.get(0));
-        assertThat(told.find()).isTrue();
-        assertThat(told.group(1)).isEqualTo("boss");
-        assertThat(login(first, "boss", told.group(2))).isInstanceOf(Welcome.class);
-        assertThat(audit.with(told.group(2))).isEmpty();
+        assertThat(generated()).exists();
+        assertThat(Files.getPosixFilePermissions(generated()))
+                .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+        String password = Files.readString(generated()).strip();
+        assertThat(login(first, "boss", password)).isInstanceOf(Welcome.class);
+        assertThat(audit.with(password)).isEmpty();
         first.close();
+        Files.delete(generated());
         Node again = start(null);
-        assertThat(login(again, "boss", told.group(2))).isInstanceOf(Welcome.class);
-        assertThat(announced).hasSize(1);
+        assertThat(login(again, "boss", password)).isInstanceOf(Welcome.class);
+        assertThat(generated()).doesNotExist();
+    }
+
+    @Test
+    void keepsTheVerifiersPrivateInADirectoryThatOthersCanRead() throws Exception {
+        Path shared = Files.createDirectory(directory.resolve("n1"));
+        Files.createFile(shared.resolve("notes.txt"));
+        Files.setPosixFilePermissions(shared, PosixFilePermissions.fromString("rwxr-xr-x"));
+
+        start(passwordFile("secret"));
+
+        assertThat(Files.getPosixFilePermissions(shared.resolve("raft")))
+                .isEqualTo(PosixFilePermissions.fromString("rwx------"));
+    }
+
+    private Path generated() {
+        return directory.resolve("n1/initial-password");
     }
 
     @Test

@@ -75,7 +75,8 @@ final class DumpIT {
                                         password,
                                         false,
                                         TlsConfig.OFF,
-                                        "backup"));
+                                        "backup",
+                                        List.of()));
         Node node = Node.start(config);
         assertThat(node.awaitReady(Duration.ofSeconds(60))).isTrue();
         return node;

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nextval.authority.TestAuthority;
 import io.nextval.authority.TestAuthority.Issued;
 import io.nextval.server.config.Auth;
+import io.nextval.server.config.ConfigLoader;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.NodeConfig;
 import io.nextval.server.config.SecurityConfig;
+import io.nextval.server.config.Setting;
 import io.nextval.server.config.TlsConfig;
 import io.nextval.server.fixtures.AuditLines;
 import io.nextval.server.node.Node;
@@ -24,6 +26,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -229,5 +233,52 @@ final class HttpLoginIT {
                 .isEqualTo(401);
         assertThat(get("http", "/api/cluster", "Authorization", basic("anna:right")).body())
                 .contains("\"user\":\"anna\"");
+    }
+
+    @Test
+    @Tag("thorough")
+    void aPortWithoutALoginAnswersNoPageThatRebindsItsName() throws Exception {
+        Map<Setting, String> options =
+                Map.of(
+                        Setting.DATA,
+                        directory.resolve("n1").toString(),
+                        Setting.LISTEN,
+                        ANY.toString(),
+                        Setting.RAFT,
+                        ANY.toString(),
+                        Setting.HTTP,
+                        "0.0.0.0:0",
+                        Setting.HTTP_HOSTS,
+                        "ids.example.com",
+                        Setting.INSECURE,
+                        "true");
+        Node node = Node.start(ConfigLoader.load(options, Map.of()));
+        running = node;
+        assertThat(node.awaitReady(Duration.ofSeconds(90))).isTrue();
+
+        for (String path : List.of("/", "/api/cluster", "/metrics", "/v1/sequences")) {
+            for (String host : List.of("page.example:7652", "page.example.", "node.page.example")) {
+                assertThat(answer(node, path, host)).as(host + path).startsWith("HTTP/1.1 403");
+            }
+            for (String host :
+                    List.of(
+                            "10.0.0.1:7652",
+                            "node:7652",
+                            "host.docker.internal",
+                            "ids.example.com")) {
+                assertThat(answer(node, path, host)).as(host + path).startsWith("HTTP/1.1 200");
+            }
+        }
+        assertThat(answer(node, "/health/ready", "page.example")).startsWith("HTTP/1.1 200");
+    }
+
+    private static String answer(Node node, String path, String host) throws IOException {
+        try (Socket socket =
+                new Socket(InetAddress.getLoopbackAddress(), node.httpAddress().port())) {
+            String request =
+                    "GET " + path + " HTTP/1.1\r\nHost: " + host + "\r\nConnection: close\r\n\r\n";
+            socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
+            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        }
     }
 }
