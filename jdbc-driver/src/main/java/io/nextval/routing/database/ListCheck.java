@@ -128,14 +128,6 @@ public final class ListCheck {
                 "these parameters of the URL have no effect without the prefix \"nextval.\": ",
                 UNPREFIXED.matcher(url.realUrl()).results().map(each -> each.group(1)).toList(),
                 "");
-        if (router.vendor() == Vendor.MARIADB
-                && router.naming() != Vendor.MARIADB
-                && router.listed().hasSchemas()) {
-            report(
-                    "DUPLICATE NUMBERS ARE POSSIBLE: behind another wrapper, an entry with a database's name matches only statements that name the database too. Check the entries of nextval.sequences=",
-                    List.of(url.sequences()),
-                    ". List such a sequence without its database, and set nextval.schema");
-        }
         checkColumnsAtConnect(another);
         CountDownLatch done = checkEntriesLater(false);
         try {

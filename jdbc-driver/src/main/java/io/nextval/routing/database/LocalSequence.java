@@ -13,6 +13,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.Locale;
 
 /** The numbers from {@code first} to {@code last} that a sequence of the database has passed. */
 public record LocalSequence(BigInteger first, BigInteger last) {
@@ -94,7 +95,7 @@ public record LocalSequence(BigInteger first, BigInteger last) {
                 return ofQuery(
                         database,
                         String.format(
-                                java.util.Locale.ROOT,
+                                Locale.ROOT,
                                 "SELECT %1$d, %2$d, " + position,
                                 row.getLong(2),
                                 row.getLong(3),

@@ -116,8 +116,21 @@ public final class ConnectionHandler extends Handler implements GlobalSequences 
                         && Hints.mayUseSequences(sql)
                         && !router.in("*").route(sql, tables).equals(route);
         Route chosen = depends ? router.in(schema()).route(sql, tables) : route;
+        if (depends && chosen instanceof Route.Local local && local.draws() && missesEntry(sql)) {
+            return new Route.Refused(
+                    "behind another wrapper, an entry of nextval.sequences with a database's name matches only statements that name the database too, so this one would draw from the database's own sequence; name the database in the statement, or list the sequence without its database and set nextval.schema");
+        }
         usage.inspect(sql, chosen);
         return chosen instanceof Route.WithNumbers numbered ? inOrder(numbered) : chosen;
+    }
+
+    /** Returns whether MariaDB's current database, which another wrapper hides, is listed. */
+    private boolean missesEntry(String sql) throws SQLException {
+        if (router.vendor() != Vendor.MARIADB || router.naming() == Vendor.MARIADB) {
+            return false;
+        }
+        String database = Vendor.MARIADB.fold(String.valueOf(real.getCatalog()), true);
+        return !(router.in(database).route(sql, tables) instanceof Route.Local);
     }
 
     /** Refuses a draw in a SET clause, unless the URL gives up the order of its sequence. */

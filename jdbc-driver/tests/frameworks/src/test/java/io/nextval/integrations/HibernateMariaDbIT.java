@@ -2,6 +2,7 @@ package io.nextval.integrations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
 
@@ -72,7 +73,7 @@ final class HibernateMariaDbIT {
     }
 
     @Test
-    void behindAnotherWrapperAnEntryWithADatabaseIsReported() throws SQLException {
+    void behindAnotherWrapperAnEntryWithADatabaseNeedsThatNameInTheStatement() throws SQLException {
         System.setProperty("p6spy.config.appender", "com.p6spy.engine.spy.appender.StdoutLogger");
         String url =
                 MARIADB.wrappedUrl("mem:HibernateMariaDbIT", "shop.tickets")
@@ -81,12 +82,29 @@ final class HibernateMariaDbIT {
         try (Connection connection = DriverManager.getConnection(url);
                 Statement statement = connection.createStatement();
                 ResultSet row = statement.executeQuery("SELECT NEXT VALUE FOR shop.tickets")) {
-            assertThat((Throwable) connection.getWarnings())
-                    .hasMessageContainingAll("DUPLICATE NUMBERS ARE POSSIBLE", "shop.tickets");
+            assertThatThrownBy(() -> connection.prepareStatement("SELECT NEXT VALUE FOR tickets"))
+                    .hasMessageContaining("name the database in the statement");
             assertThat(row.next()).isTrue();
             assertThat(row.getLong(1)).isEqualTo(5001);
         } finally {
             Sql.execute(NEXTVAL, "DROP SEQUENCE shop.tickets", "DROP SCHEMA shop");
+        }
+    }
+
+    /** MariaDB shows only the end of its cache, which the import reads too. */
+    @Test
+    void refusesToRepeatTheNumbersOfTheDatabasesOwnSequence() throws SQLException {
+        String url =
+                MARIADB.wrappedUrl("mem:HibernateMariaDbIT", "used")
+                        + "&nextval.ignoreLocalSequences=";
+        Sql.execute(MARIADB.url(), "CREATE SEQUENCE used CACHE 10", "SELECT NEXT VALUE FOR used");
+        try {
+            assertThatThrownBy(() -> Sql.execute(url, "CREATE SEQUENCE used START WITH 10"))
+                    .hasMessageContaining("has reached 10");
+            Sql.execute(url, "CREATE SEQUENCE used START WITH 11");
+            assertThat(Sql.numbers(url, "SELECT NEXT VALUE FOR used")).containsExactly(11L);
+        } finally {
+            Sql.execute(MARIADB.url(), "DROP SEQUENCE used");
         }
     }
 
