@@ -34,6 +34,9 @@ public final class StatementReader {
             Pattern.compile(
                     "(create|alter|drop|grant|revoke|comment)\\b", Pattern.CASE_INSENSITIVE);
 
+    /** Matches a line that is dropped between statements, where a dump has any number of them. */
+    private static final Pattern NO_SQL = Pattern.compile("\\s*(--[^\\r]*\\r?)?");
+
     private static final Pattern GO = Pattern.compile("\\\\g(?!\\S)");
 
     private static final Pattern COMMENT = Pattern.compile("\\s*(--.*\\R|/\\*(?s:.*?)\\*/)\\s*");
@@ -105,6 +108,9 @@ public final class StatementReader {
         lines++;
         if (beginning.length() < BEGINNING_CHARS) {
             beginning.append(line).append('\n');
+        }
+        if (pending.isEmpty() && NO_SQL.matcher(line).matches()) {
+            return;
         }
         if (line.strip().equals("/") && endsAtSlash()) {
             complete.addAll(split(pending.toString()));

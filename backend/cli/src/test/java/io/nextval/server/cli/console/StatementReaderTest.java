@@ -115,7 +115,7 @@ final class StatementReaderTest {
         assertThat(read("create sequence a;\n/\nalter sequence a\n / \nselect 4\n/\n2;\n/"))
                 .containsExactly("create sequence a", "alter sequence a", "select 4\n/\n2");
         assertThat(read("comment on sequence a is '\n/\n';\n-- c\n/\n-- d\ndrop sequence a\n/"))
-                .containsExactly("comment on sequence a is '\n/\n'", "-- d\ndrop sequence a");
+                .containsExactly("comment on sequence a is '\n/\n'", "drop sequence a");
     }
 
     @ParameterizedTest
@@ -157,6 +157,15 @@ final class StatementReaderTest {
                 .hasMessageContaining("line 2 of the SQL has more than");
         assertThatThrownBy(() -> read("select \"a;\n" + "create sequence b;\n".repeat(60_000)))
                 .hasMessageContaining("a quote may be missing");
+    }
+
+    @Test
+    void readsAnyNumberOfCommentLinesBetweenStatements() throws IOException {
+        String comments = "-- Sequence: public tenant_invoice_id_seq 1 false 0 0\n\n".repeat(40_000);
+
+        assertThat(read("a;\n" + comments + "b; -- c\n" + comments)).containsExactly("a", "b");
+        assertThat(read("select '\n-- text\n';")).containsExactly("select '\n-- text\n'");
+        assertThat(read("\n-- ends here\rselect 1;")).singleElement().asString().endsWith("select 1");
     }
 
     @Test
