@@ -68,12 +68,8 @@ final class DumpCommand implements Callable<Integer> {
             names = "--margin",
             paramLabel = "N",
             description =
-                    "Number of values that each sequence skips when the dump is loaded. With 0, the dump is an exact copy. Default: a distance of ten million for ids, and 1000 for other numbers.")
-    private @Nullable Long chosenMargin;
-
-    /** Carries NEXTVAL_BACKUP_MARGIN. Unlike --margin, it never lowers the margin of ids. */
-    @Option(names = "--least-margin", hidden = true)
-    private long leastMargin = MarginRule.VALUES_MIN;
+                    "Least number of values that each sequence skips when the dump is loaded. With 0, the dump is an exact copy. Default: 1000, and a distance of ten million for ids.")
+    private long margin = MarginRule.VALUES_MIN;
 
     DumpCommand(Streams streams, Map<String, String> environment) {
         this.streams = streams;
@@ -82,8 +78,8 @@ final class DumpCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        if (margin().values() < 0) {
-            throw usage("bad value '" + margin().values() + "' for --margin; allowed: 0 or more");
+        if (margin < 0) {
+            throw usage("bad value '" + margin + "' for --margin; allowed: 0 or more");
         }
         Path file = output;
         String problem = file == null ? "" : PrivateFile.problem(file);
@@ -166,23 +162,10 @@ final class DumpCommand implements Callable<Integer> {
     }
 
     private void dump(Connection cluster, Writer out) throws SQLException, IOException {
-        String advice = ClusterDump.write(cluster, margin(), out);
+        String advice = ClusterDump.write(cluster, DumpMargin.of(margin), out);
         if (!advice.isEmpty()) {
             streams.err().println(advice);
         }
-        if (chosenMargin != null && chosenMargin > 0 && chosenMargin < MarginRule.DISTANCE) {
-            streams.err()
-                    .println(
-                            "warning: every load of this dump skips only "
-                                    + chosenMargin
-                                    + " numbers, so ids that are drawn after the dump can repeat. Take backups without --margin");
-        }
-    }
-
-    private DumpMargin margin() {
-        return chosenMargin == null
-                ? new DumpMargin(leastMargin, DumpMargin.Kind.DEFAULT)
-                : DumpMargin.chosen(chosenMargin);
     }
 
     private StartupException failed(String reason, Exception e) {

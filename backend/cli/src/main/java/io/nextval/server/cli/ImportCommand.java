@@ -3,9 +3,11 @@ package io.nextval.server.cli;
 import io.nextval.server.cli.backup.DumpMargin;
 import io.nextval.server.cli.backup.DumpMarks;
 import io.nextval.server.cli.backup.DumpPositions;
+import io.nextval.server.cli.backup.DumpedSequences;
 import io.nextval.server.cli.backup.KeptSequences;
 import io.nextval.server.cli.backup.PrivateFile;
 import io.nextval.server.cli.backup.position.MarginRule;
+import io.nextval.server.cli.backup.position.MissingMargins;
 import io.nextval.server.cli.backup.position.PositionRule;
 import io.nextval.server.cli.backup.records.DumpSource;
 import io.nextval.server.cli.connect.Passwords;
@@ -62,6 +64,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.function.Predicate;
 
 /** {@code nextval import}: imports sequences and auto-increment columns from another database. */
 @Command(
@@ -374,9 +377,20 @@ final class ImportCommand implements Callable<Integer> {
                             ? Set.of()
                             : KeptSequences.find(cluster, file, clusterId, positions);
         }
-        boolean byRule = margin == null && positions != null && !positions.margin().isChosen();
+        boolean byRule = margin == null && positions != null && !positions.margin().isExact();
+        Predicate<QualifiedName> loaded =
+                each ->
+                        !kept.contains(each)
+                                && reading().wanted().test(each.name())
+                                && (schemas.isEmpty() || schemas.contains(each.schema()));
         if (byRule && positions != null && positions.margin().values() == MarginRule.VALUES_MIN) {
             MarginRule.requireKnownAge(Duration.between(positions.taken(), Instant.now()));
+            DumpedSequences sequences = new DumpedSequences();
+            file.read(DumpedSequences::needs, sequences::take);
+            MissingMargins missing = sequences.missingMargins(positions, loaded);
+            if (!missing.isEmpty()) {
+                refuse(missing.referToRestore());
+            }
         }
         ImportOptions options = writing(0, byRule, positions);
         List<Outcome> outcomes =
@@ -387,19 +401,25 @@ final class ImportCommand implements Callable<Integer> {
             SmallMargins.warnings(
                             positions,
                             PositionRule.sum(positions.margin().values(), options.margin()),
-                            each ->
-                                    !kept.contains(each)
-                                            && reading().wanted().test(each.name())
-                                            && (schemas.isEmpty()
-                                                    || schemas.contains(each.schema())))
+                            loaded)
                     .forEach(streams::warn);
-        } else if (positions != null && positions.margin().kind() == DumpMargin.Kind.INCOMPLETE) {
+        }
+        if (byRule && positions != null && positions.margin().kind() == DumpMargin.Kind.INCOMPLETE) {
             streams.err().println(DumpMarks.ADDED_MARGIN + " The report shows the next values.");
         }
         if (!dryRun) {
             streams.err().println(DumpMarks.LOST_KEYS.formatted("this dump was taken"));
         }
         return code;
+    }
+
+    /** Stops an import before its first change. A dry run goes on, and says what would stop. */
+    private void refuse(String reason) {
+        if (!dryRun) {
+            throw new StartupException(
+                    StartupException.EXIT_FAILURE, "nothing was written: " + reason);
+        }
+        ("Without --dry-run, the import would stop: " + reason).lines().forEach(streams::warn);
     }
 
     private void refuseFileOptions() {

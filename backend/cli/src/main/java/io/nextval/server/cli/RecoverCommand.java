@@ -48,7 +48,7 @@ import java.util.concurrent.Callable;
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:The directory was recovered or retired.",
-            "1:You did not confirm, the documents have conflicts or doubts, or a log is dated in the future. Nothing was changed.",
+            "1:You did not confirm, a sequence needs a --margin, the documents have conflicts or doubts, or a log is dated in the future. Nothing was changed.",
             "2:Invalid arguments, or no terminal for the confirmation and no --yes.",
             "3:The directory is in use, is damaged, or needs no recovery."
         })

@@ -68,7 +68,7 @@ import java.util.concurrent.Callable;
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:The dump was restored, or --dry-run found no problem.",
-            "1:The documents have conflicts or doubts, the dump is empty or dated in the future, or the restore is incomplete. It is safe to run it"
+            "1:A sequence needs a --margin, the documents have conflicts or doubts, the dump is empty or dated in the future, or the restore is incomplete. It is safe to run it"
                     + " again.",
             "2:Invalid arguments, a damaged dump, or unreadable documents.",
             ConnectionOptions.EXIT_HELP

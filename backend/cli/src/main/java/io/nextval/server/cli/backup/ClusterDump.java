@@ -127,7 +127,7 @@ public final class ClusterDump {
         // Releases up to 0.2.0 report neither their id nor rates, nor which sequences have keys.
         List<DumpPages.Item> ids = new DumpPages(cluster).all("cluster");
         DumpMargin possible =
-                ids.isEmpty() && !margin.isChosen()
+                ids.isEmpty() && !margin.isExact()
                         ? new DumpMargin(margin.values(), DumpMargin.Kind.INCOMPLETE)
                         : margin;
         ClusterDump dump = new ClusterDump(cluster, possible, out);
@@ -148,9 +148,7 @@ public final class ClusterDump {
                         + margin.words()
                         + DumpMarks.CHECKED
                         + "\n"
-                        + "-- To restore it: nextval restore --dump FILE\n"
-                        + "-- Into an empty cluster: nextval sql -q -f FILE\n"
-                        + "-- Into one in use:       nextval import --from FILE\n");
+                        + "-- To restore it: nextval restore --dump FILE\n");
         for (DumpPages.Item id : ids) {
             out.write(DumpMarks.CLUSTER + id.name() + "\n" + DumpPositions.MARK + "\n");
         }
@@ -301,6 +299,7 @@ public final class ClusterDump {
                 new MarginRule.Known(
                         definition,
                         sequence.lastValue(),
+                        sequence.called(),
                         sequence.mayHaveKeys(),
                         sequence.rate(),
                         Duration.ZERO,
@@ -368,13 +367,13 @@ public final class ClusterDump {
         return (cut.line(
                                 "The margin of "
                                         + margin.values()
-                                        + (margin.isChosen() ? "" : " or more")
+                                        + (margin.isExact() ? "" : " or more")
                                         + " covers all remaining values of these sequences"
                                         + (withCounters.isEmpty()
                                                 ? ""
                                                 : " or of some of their counters")
                                         + ", so they are exhausted in the dump: ",
-                                ". Widen their bounds, or choose a smaller --margin.")
+                                ". Widen their bounds, or give nextval restore their documents or a smaller --margin.")
                         + damaged.line(
                                 "These sequences are damaged: ",
                                 ". The dump has them as a repair would leave them, with one account for each number. nextval status shows how to repair them.")

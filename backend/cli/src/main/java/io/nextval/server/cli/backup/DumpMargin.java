@@ -1,7 +1,5 @@
 package io.nextval.server.cli.backup;
 
-import io.nextval.server.cli.backup.position.MarginRule;
-
 /**
  * The margin that the statements of a dump include, as its first line states it.
  *
@@ -11,8 +9,8 @@ public record DumpMargin(long values, Kind kind) {
 
     /** What a load may add to the statements. */
     public enum Kind {
-        /** The user chose the margin, so every command loads the positions as they are. */
-        CHOSEN(", as --margin says"),
+        /** The margin is 0, so every command loads the positions as they are. */
+        EXACT(", as --margin says"),
 
         /**
          * A script loads the positions as they are. A restore or an import raises the margin to the
@@ -20,7 +18,7 @@ public record DumpMargin(long values, Kind kind) {
          */
         DEFAULT(", and ids by the default margin"),
 
-        /** Ids lack their default margin, as in releases up to 0.7.0, so the load adds it. */
+        /** Ids lack their default margin, as in dumps of earlier releases, so the load adds it. */
         INCOMPLETE("");
 
         private final String words;
@@ -30,28 +28,21 @@ public record DumpMargin(long values, Kind kind) {
         }
     }
 
-    public static DumpMargin chosen(long values) {
-        return new DumpMargin(values, Kind.CHOSEN);
+    /** Returns the margin of a new dump. Any number above 0 is a lower limit. */
+    public static DumpMargin of(long values) {
+        return new DumpMargin(values, values == 0 ? Kind.EXACT : Kind.DEFAULT);
     }
 
-    /**
-     * Reads the first line of a dump. Releases up to 0.7.0 do not record whether the user chose the
-     * margin, so only 0 counts as a choice. Any other number except their default may be the lower
-     * limit of a scheduled backup, so a script runs with that margin and warns, and a restore or an
-     * import raises it.
-     */
+    /** Reads the first line of a dump of any release. */
     static DumpMargin of(long values, String line) {
         if (line.contains(Kind.DEFAULT.words)) {
             return new DumpMargin(values, Kind.DEFAULT);
-        } else if (line.contains(Kind.CHOSEN.words) || values == 0) {
-            return chosen(values);
         }
-        return new DumpMargin(
-                values, values == MarginRule.VALUES_MIN ? Kind.INCOMPLETE : Kind.DEFAULT);
+        return new DumpMargin(values, values == 0 ? Kind.EXACT : Kind.INCOMPLETE);
     }
 
-    public boolean isChosen() {
-        return kind == Kind.CHOSEN;
+    public boolean isExact() {
+        return kind == Kind.EXACT;
     }
 
     /**

@@ -47,7 +47,7 @@ public final class DumpMarks {
 
     /** The message for loading a dump whose margin is {@link DumpMargin.Kind#INCOMPLETE}. */
     public static final String ADDED_MARGIN =
-            "The statements of this dump of an earlier release skip only 1,000 values, so the load gives sequences of ids the default margin, usually a distance of ten million: see docs/reference/disasters.md#the-margin.";
+            "The statements of this dump of an earlier release skip too few values, so the load gives sequences of ids the default margin, usually a distance of ten million: see docs/reference/disasters.md#the-margin.";
 
     /** No mark is longer, in any encoding. */
     private static final int BYTES_MAX = 512;
@@ -90,7 +90,7 @@ public final class DumpMarks {
             throw new StartupException(
                     StartupException.EXIT_USAGE,
                     name
-                            + " is a damaged dump: it does not match its checksum, so nothing was loaded. Use another copy. If you edited it on purpose, delete its first and last line and run it with nextval sql -f. The ids of a dump of release 0.7.0 or earlier then skip only the margin in its first line, so move them forward yourself");
+                            + " is a damaged dump: it does not match its checksum, so nothing was loaded. Use another copy. If you edited it on purpose, delete its first and last line and run it with nextval sql -f. The sequences then skip only the margin in its first line, so move them forward yourself");
         }
         return true;
     }

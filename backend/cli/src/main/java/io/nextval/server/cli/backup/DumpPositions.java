@@ -196,12 +196,13 @@ public final class DumpPositions {
     public MarginRule.Known known(
             QualifiedName name,
             SequenceDefinition definition,
-            long position,
+            AdvanceCounters.Position position,
             boolean hasKeys,
             Instant now) {
         return new MarginRule.Known(
                 definition,
-                position,
+                position.value(),
+                position.called(),
                 hasKeys,
                 rates.getOrDefault(name, Rate.NONE),
                 Duration.between(taken, now),
@@ -225,22 +226,20 @@ public final class DumpPositions {
 
     /**
      * Returns how many values a sequence must skip beyond its {@link #leastPosition}, to have the
-     * default margin now; 0 if the user chose the margin. If the user has set NEXTVAL_BACKUP_MARGIN
-     * below 1,000 to avoid gaps, only id sequences get the default margin.
+     * default margin now; 0 in an exact copy. If the user has given the dump a margin below 1,000
+     * to avoid gaps, only id sequences get the default margin.
      *
      * @param dumped with the position in the statement as its START
      */
     public long missingMargin(
             QualifiedName name, SequenceDefinition dumped, boolean isExhausted, boolean hasKeys) {
-        long position =
+        AdvanceCounters.Position position =
                 exact(
-                                name,
-                                dumped,
-                                new AdvanceCounters.Position(
-                                        "", Days.NONE, dumped.start(), isExhausted))
-                        .value();
+                        name,
+                        dumped,
+                        new AdvanceCounters.Position("", Days.NONE, dumped.start(), isExhausted));
         MarginRule.Known known = known(name, dumped, position, hasKeys, Instant.now());
-        return !margin.isChosen() && (known.isOfIds() || margin.values() >= MarginRule.VALUES_MIN)
+        return !margin.isExact() && (known.isOfIds() || margin.values() >= MarginRule.VALUES_MIN)
                 ? MarginRule.byDefault(known).values() - margin.values()
                 : 0;
     }

@@ -4,16 +4,18 @@ import io.nextval.rules.SqlQuotes;
 import io.nextval.server.cli.backup.DumpMargin;
 import io.nextval.server.cli.backup.DumpMarks;
 import io.nextval.server.cli.backup.DumpPositions;
+import io.nextval.server.cli.backup.DumpedSequences;
+import io.nextval.server.cli.backup.position.MissingMargins;
 import io.nextval.server.cli.backup.position.Position;
 import io.nextval.server.cli.backup.position.PositionRule;
 import io.nextval.server.text.PlainText;
 import io.nextval.sql.Parser;
 import io.nextval.sql.error.SqlException;
-import io.nextval.sql.model.QualifiedName;
 import io.nextval.sql.model.SequenceDefinition;
-import io.nextval.sql.statement.AddKeys;
 import io.nextval.sql.statement.CreateSequence;
 import io.nextval.sql.statement.Statement;
+
+import org.jspecify.annotations.Nullable;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -22,16 +24,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 
 /**
- * Compares the ids in a dump that runs as a script with the margin of a restore. A dump runs as it
- * is, unless its margin is {@link DumpMargin.Kind#INCOMPLETE}.
+ * Compares the positions in a dump that runs as a script with the margin of a restore. A dump runs
+ * as it is or not at all, unless its margin is {@link DumpMargin.Kind#INCOMPLETE}.
  */
 final class DumpMargins {
     private static final int NAMES_MAX = 20;
@@ -41,29 +41,30 @@ final class DumpMargins {
     /** The sequences whose statements have less than that margin, with the margin of each. */
     private final List<String> tooClose = new ArrayList<>();
 
+    private MissingMargins unchosen = new MissingMargins();
+
     /** Reads a dump in UTF-8. One that lacks its first line stays as it is. */
     DumpMargins(Path dump) throws IOException {
         DumpPositions positions = DumpPositions.read(dump, StandardCharsets.UTF_8);
-        if (positions == null || positions.margin().isChosen()) {
+        if (positions == null || positions.margin().isExact()) {
             return;
         }
         Map<String, CreateSequence> created = new LinkedHashMap<>();
-        Set<QualifiedName> withKeys = new HashSet<>();
+        DumpedSequences sequences = new DumpedSequences();
         try (BufferedReader text = Files.newBufferedReader(dump)) {
             StatementReader statements = new StatementReader(text);
             for (String sql = statements.next(); sql != null; sql = statements.next()) {
-                Statement statement =
-                        sql.contains("CREATE SEQUENCE ") || sql.contains(" ADD ")
-                                ? Parser.parseStored(sql)
-                                : null;
-                if (statement instanceof CreateSequence create) {
-                    created.put(sql, create);
-                } else if (statement instanceof AddKeys keys) {
-                    withKeys.add(keys.name());
+                if (DumpedSequences.needs(sql)) {
+                    Statement statement = Parser.parseStored(sql);
+                    sequences.take(statement);
+                    if (statement instanceof CreateSequence create) {
+                        created.put(sql, create);
+                    }
                 }
             }
+            unchosen = sequences.missingMargins(positions, name -> true);
             for (Map.Entry<String, CreateSequence> each : created.entrySet()) {
-                if (!withKeys.contains(each.getValue().name())) {
+                if (!sequences.hasKeys(each.getValue().name())) {
                     compare(each.getKey(), each.getValue(), positions);
                 }
             }
@@ -105,19 +106,28 @@ final class DumpMargins {
         creations.put(sql, to.ended() ? List.of(creation, lastValue) : List.of(creation));
     }
 
+    /** Returns why the dump must not run as a script; null if it may. */
+    @Nullable String refusal() {
+        if (!unchosen.isEmpty()) {
+            return unchosen.referToRestore();
+        }
+        return tooClose.isEmpty() || !creations.isEmpty()
+                ? null
+                : "load this dump with nextval restore, because at their rates these sequences may have issued more values since the dump than its statements skip: "
+                        + margins();
+    }
+
     /** Returns what the operator must know after the load; empty if there is nothing. */
     String message() {
-        int more = tooClose.size() - NAMES_MAX;
-        String margins =
-                String.join("; ", tooClose.subList(0, Math.min(NAMES_MAX, tooClose.size())))
-                        + (more > 0 ? "; and " + more + " more" : "");
-        if (tooClose.isEmpty()) {
-            return "";
-        }
         return creations.isEmpty()
-                ? "WARNING:  the margin of this dump may not cover the ids that were issued after it. If there were any, and before clients resume, run nextval restore with it, which skips this many values: "
-                        + margins
-                : "NOTICE:  " + DumpMarks.ADDED_MARGIN + " Skipped values: " + margins;
+                ? ""
+                : "NOTICE:  " + DumpMarks.ADDED_MARGIN + " Skipped values: " + margins();
+    }
+
+    private String margins() {
+        int more = tooClose.size() - NAMES_MAX;
+        return String.join("; ", tooClose.subList(0, Math.min(NAMES_MAX, tooClose.size())))
+                + (more > 0 ? "; and " + more + " more" : "");
     }
 
     /** Returns the statements to run in place of one of the dump. */

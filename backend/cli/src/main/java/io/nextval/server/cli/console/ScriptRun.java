@@ -104,16 +104,18 @@ public final class ScriptRun {
     private boolean runDump(Path dump, @Nullable String name) throws IOException {
         Output output = session.output();
         String command = "nextval import --from " + (name == null ? "FILE" : name);
-        String refusal = refusal(dump);
+        DumpMargins margins = new DumpMargins(dump);
+        String ofAccess = refusal(dump);
+        String refusal = ofAccess == null ? margins.refusal() : ofAccess;
         if (refusal != null) {
-            output.printError("ERROR:  " + refusal);
-            output.printError("HINT:  nothing was loaded. Run: " + command);
+            ("ERROR:  " + refusal).lines().forEach(output::printError);
+            output.printError(
+                    "HINT:  nothing was loaded." + (ofAccess == null ? "" : " Run: " + command));
             failed++;
             ended = stopAtError;
             return !ended;
         }
         long failedBefore = failed;
-        DumpMargins margins = new DumpMargins(dump);
         try (BufferedReader text = Files.newBufferedReader(dump)) {
             run(text, name, margins::raised);
         }

@@ -141,6 +141,7 @@ final class ClusterRecords implements Records, AutoCloseable {
                         new MarginRule.Known(
                                 pair.definition(),
                                 position,
+                                pair.sequence().last() != null,
                                 usage != null && usage.mayHaveKeys(),
                                 usage == null ? Rate.NONE : usage.rate(),
                                 Duration.ZERO,

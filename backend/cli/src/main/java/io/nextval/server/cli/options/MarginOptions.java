@@ -17,14 +17,14 @@ public final class MarginOptions {
             names = "--lost-rows",
             description =
                     "The application's database was restored too, or is a replica that lagged."
-                            + " Sequences then skip their margin beyond their documents.")
+                            + " Sequences with documents then need a --margin, which they skip beyond them.")
     private boolean lostRows;
 
     @Option(
             names = "--margin",
             paramLabel = "[SEQUENCE=]N",
             description =
-                    "Number of values that SEQUENCE, or every sequence without documents, skips beyond its last known number or id. Can be repeated. Default: see docs/reference/disasters.md#the-margin.")
+                    "Number of values that SEQUENCE, or every sequence without documents, skips beyond its last known number or id. Can be repeated. A sequence with accounts, keys, series, periods or a format needs it or its documents, and * stands for all of those. Default for ids: see docs/reference/disasters.md#the-margin.")
     private List<String> margins = new ArrayList<>();
 
     public MarginRule rule() {
@@ -38,10 +38,12 @@ public final class MarginOptions {
                 earlier = forAll;
                 forAll = values;
             } else {
+                String name = margin.substring(0, sign);
                 earlier =
                         bySequence.put(
-                                DatabaseOptions.sequence(
-                                        margin.substring(0, sign), "public", "--margin"),
+                                name.equals("*")
+                                        ? MarginRule.NUMBERS
+                                        : DatabaseOptions.sequence(name, "public", "--margin"),
                                 values);
             }
             if (earlier != null) {

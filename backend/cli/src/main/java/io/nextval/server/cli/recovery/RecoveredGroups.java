@@ -6,6 +6,7 @@ import io.nextval.server.cli.backup.DumpMarks;
 import io.nextval.server.cli.backup.SequenceChanges;
 import io.nextval.server.cli.backup.position.CounterPositions;
 import io.nextval.server.cli.backup.position.CounterSettings;
+import io.nextval.server.cli.backup.position.MissingMargins;
 import io.nextval.server.cli.backup.position.Position;
 import io.nextval.server.cli.backup.position.PositionRule;
 import io.nextval.server.cli.documents.merge.Continuation;
@@ -54,6 +55,7 @@ final class RecoveredGroups {
     private final RestoreVerdict verdict;
     private final PositionSources sources;
     private final RecoveredMargins margins;
+    private final MissingMargins missing = new MissingMargins();
     private final Map<SequenceName, RecoveredMargins.Decision> decided = new HashMap<>();
 
     /**
@@ -107,6 +109,7 @@ final class RecoveredGroups {
                 "the recovered state",
                 "give its documents under its former name, and rename it to %s before you start the applications");
         advance();
+        missing.requireNone(sources.margins().lostRows());
         followDocuments();
         conclude();
         verdict.assumeNoChanges("the surviving logs");
@@ -159,7 +162,9 @@ final class RecoveredGroups {
                                     .getOrDefault(now.fullName(), none)
                                     .of(now, group.state().group()));
                 } else {
-                    decided.put(now.fullName(), margins.decide(group.state().group(), now, now));
+                    decided.put(
+                            now.fullName(),
+                            margins.decide(group.state().group(), now, now, missing));
                 }
             }
             group.stampNow();
@@ -190,7 +195,7 @@ final class RecoveredGroups {
         SequenceInfo current = now.repaired();
         SequenceInfo furthest = before.furthest(current);
         RecoveredMargins.Decision decision =
-                margins.decide(group.state().group(), current, furthest);
+                margins.decide(group.state().group(), current, furthest, missing);
         decided.put(now.fullName(), decision);
         Position to = decision.to();
         IdEvidence ids = decision.ids();

@@ -2,6 +2,7 @@ package io.nextval.server.cli.recovery;
 
 import io.nextval.server.cli.backup.position.Margin;
 import io.nextval.server.cli.backup.position.MarginRule;
+import io.nextval.server.cli.backup.position.MissingMargins;
 import io.nextval.server.cli.backup.position.Position;
 import io.nextval.server.cli.backup.position.PositionRule;
 import io.nextval.server.cli.backup.position.Rate;
@@ -40,7 +41,8 @@ record RecoveredMargins(PositionSources sources, Map<Integer, Instant> ends, Ins
      *
      * @param furthest the same sequence at the furthest position that the logs show
      */
-    Decision decide(int group, SequenceInfo sequence, SequenceInfo furthest) {
+    Decision decide(
+            int group, SequenceInfo sequence, SequenceInfo furthest, MissingMargins missing) {
         QualifiedName name = RecoveredDocuments.nameOf(sequence);
         IdEvidence ids = ids(name, sequence, furthest);
         long last = ids == null ? furthest.lastValue() : ids.lastValue();
@@ -51,7 +53,8 @@ record RecoveredMargins(PositionSources sources, Map<Integer, Instant> ends, Ins
                 new MarginRule.Known(
                         sequence.definition(),
                         last,
-                        sequence.sequenceUsage().keys() > 0,
+                        called,
+                        ids == null && sequence.sequenceUsage().keys() > 0,
                         RateNote.of(sequence.comment()).or(counted, end),
                         Duration.between(end, now),
                         0);
@@ -61,6 +64,7 @@ record RecoveredMargins(PositionSources sources, Map<Integer, Instant> ends, Ins
                 hasDocuments
                         ? rule.afterDocuments(name, known)
                         : rule.of(name, known, ids == null ? null : ids.valuesLeft());
+        missing.check(name, known, margin, ids != null);
         // The merge of the documents adds their margin later.
         PositionRule move =
                 new PositionRule(sequence.definition(), hasDocuments ? 0 : margin.values());

@@ -4,6 +4,7 @@ import io.nextval.server.cli.backup.DumpPositions;
 import io.nextval.server.cli.backup.SequenceChanges;
 import io.nextval.server.cli.backup.live.DumpPages;
 import io.nextval.server.cli.backup.live.LivePositions;
+import io.nextval.server.cli.backup.position.MissingMargins;
 import io.nextval.server.cli.backup.records.DumpSource;
 import io.nextval.server.cli.backup.records.RecordSpool;
 import io.nextval.server.cli.documents.merge.RestoreVerdict;
@@ -95,9 +96,11 @@ public final class RestorePlan implements Closeable {
                     names,
                     "the dump",
                     "write ALTER SEQUENCE former_name RENAME TO %s to a file, and add --changes FILE");
+            MissingMargins missing = new MissingMargins();
             for (RestoredSequence sequence : sequences.values()) {
-                sequence.decideMargin(now);
+                sequence.decideMargin(now, missing);
             }
+            missing.requireNone(sources.margins().lostRows());
             if (!sources.documents().bySequence().isEmpty()) {
                 others.read(this::collect);
                 keys.read(this::collect);

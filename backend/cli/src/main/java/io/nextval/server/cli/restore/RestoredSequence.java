@@ -10,6 +10,7 @@ import io.nextval.server.cli.backup.position.CounterPositions;
 import io.nextval.server.cli.backup.position.CounterSettings;
 import io.nextval.server.cli.backup.position.Margin;
 import io.nextval.server.cli.backup.position.MarginRule;
+import io.nextval.server.cli.backup.position.MissingMargins;
 import io.nextval.server.cli.backup.position.Position;
 import io.nextval.server.cli.backup.position.PositionRule;
 import io.nextval.server.cli.backup.position.RateNote;
@@ -171,7 +172,7 @@ final class RestoredSequence implements Closeable {
     }
 
     /** Reads the stored ids, if there are any, and decides the margin; after {@link #survey}. */
-    void decideMargin(Instant now) throws IOException {
+    void decideMargin(Instant now, MissingMargins missing) throws IOException {
         IdColumns columns = sources.idsOf(name);
         if (columns != null) {
             AdvanceCounters.Position own = ownPosition();
@@ -182,13 +183,14 @@ final class RestoredSequence implements Closeable {
         if (documents.has(name)) {
             margin = margins.afterDocuments(name, known);
             marginWithoutEvidence = margins.withoutEvidence(name, known);
-        } else if (positions.margin().isChosen() && ids == null && !isNew) {
-            margin = margins.ofChosenDump(name, known);
+        } else if (positions.margin().isExact() && ids == null && !isNew) {
+            margin = margins.ofExactDump(name, known);
             marginWithoutEvidence = margin.values();
         } else {
             margin = margins.of(name, known, ids == null ? null : ids.valuesLeft());
             marginWithoutEvidence = margin.values();
         }
+        missing.check(name, known, margin, ids != null);
     }
 
     static String reason(PositionSources sources, DumpPositions positions) {
@@ -196,8 +198,9 @@ final class RestoredSequence implements Closeable {
                 .reason("margin of a restore from the dump of " + positions.taken());
     }
 
+    /** An id file says that the numbers are ids, also if clients draw them with keys. */
     private MarginRule.Known known(Instant now) {
-        return positions.known(name, original, knownPosition().value(), hasKeys, now);
+        return positions.known(name, original, knownPosition(), hasKeys && ids == null, now);
     }
 
     /** The position of a sequence without counters, after its stored ids. */

@@ -161,11 +161,15 @@ final class StatementReaderTest {
 
     @Test
     void readsAnyNumberOfCommentLinesBetweenStatements() throws IOException {
-        String comments = "-- Sequence: public tenant_invoice_id_seq 1 false 0 0\n\n".repeat(40_000);
+        String comments =
+                "-- Sequence: public tenant_invoice_id_seq 1 false 0 0\n\n".repeat(40_000);
 
         assertThat(read("a;\n" + comments + "b; -- c\n" + comments)).containsExactly("a", "b");
         assertThat(read("select '\n-- text\n';")).containsExactly("select '\n-- text\n'");
-        assertThat(read("\n-- ends here\rselect 1;")).singleElement().asString().endsWith("select 1");
+        assertThat(read("\n-- ends here\rselect 1;"))
+                .singleElement()
+                .asString()
+                .endsWith("select 1");
     }
 
     @Test

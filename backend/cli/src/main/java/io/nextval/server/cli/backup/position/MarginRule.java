@@ -18,10 +18,11 @@ import java.util.function.Predicate;
  *
  * <p>Stored ids only raise that position, because nothing shows that they are complete, and a gap
  * in ids is harmless. Documents replace the margin, because people would notice a gap in their
- * numbers.
+ * numbers. Without documents or a choice, the result for such numbers is only a suggestion, see
+ * {@link MissingMargins}.
  *
  * @param chosen the user's margin for all sequences; null for the default
- * @param chosenFor the user's margins for single sequences
+ * @param chosenFor the user's margins for single sequences, and for {@link #NUMBERS}
  * @param lostRows whether the application's database has lost rows, so that its documents are only
  *     lower bounds
  */
@@ -30,6 +31,9 @@ public record MarginRule(
 
     public static final MarginRule DEFAULT = new MarginRule(null, Map.of(), false);
     public static final long VALUES_MIN = 1_000;
+
+    /** Stands for every sequence that has no documents, is not one of ids, and is not named. */
+    public static final QualifiedName NUMBERS = new QualifiedName(null, "*");
 
     /** It covers the reserves of 100 JVMs. */
     public static final long DISTANCE = 10_000_000;
@@ -45,12 +49,14 @@ public record MarginRule(
      * What the source knows of a sequence.
      *
      * @param position without any margin; unused with counters
+     * @param called whether the position has been drawn
      * @param age of the position; negative if a clock was wrong
      * @param least the margin that the operator gave the dump
      */
     public record Known(
             SequenceDefinition definition,
             long position,
+            boolean called,
             boolean hasKeys,
             Rate rate,
             Duration age,
@@ -62,7 +68,23 @@ public record MarginRule(
         }
 
         private Known withoutLeast() {
-            return new Known(definition, position, hasKeys, rate, age, 0);
+            return new Known(definition, position, called, hasKeys, rate, age, 0);
+        }
+
+        /** How many values it can still issue, at most 64 bits; with counters, a new one. */
+        long valuesLeft() {
+            if (definition.cycle()) {
+                return Long.MAX_VALUE;
+            }
+            boolean counters = definition.numbering().hasCounters();
+            long last = definition.increment() > 0 ? definition.maxValue() : definition.minValue();
+            return BigInteger.valueOf(last)
+                    .subtract(BigInteger.valueOf(counters ? definition.start() : position))
+                    .divide(BigInteger.valueOf(definition.increment()))
+                    .add(called && !counters ? BigInteger.ZERO : BigInteger.ONE)
+                    .max(BigInteger.ZERO)
+                    .min(BigInteger.valueOf(Long.MAX_VALUE))
+                    .longValue();
         }
     }
 
@@ -78,7 +100,7 @@ public record MarginRule(
      * @throws StartupException if the margin depends on an age that is negative
      */
     public Margin of(QualifiedName name, Known known, @Nullable Long room) {
-        Long given = given(name);
+        Long given = given(name, known);
         if (given != null) {
             return chosen(given, known, room != null || !known.rate().equals(Rate.NONE));
         }
@@ -91,24 +113,18 @@ public record MarginRule(
     }
 
     /**
-     * Returns the margin of a sequence without documents or stored ids, in a dump whose margin the
-     * user chose. That choice holds, unless the user makes another or reports lost rows.
+     * Returns the margin of a sequence without documents or stored ids, in an exact copy. It is 0,
+     * unless the user chooses another or reports lost rows.
      */
-    public Margin ofChosenDump(QualifiedName name, Known known) {
-        if (lostRows || given(name) != null) {
-            return of(name, known, null);
-        }
-        Margin estimate = byDefault(known.withoutLeast());
-        return new Margin(
-                known.least(),
-                Margin.Basis.CHOICE,
-                estimate.calculation(),
-                known.least() < estimate.values());
+    public Margin ofExactDump(QualifiedName name, Known known) {
+        return lostRows || given(name, known) != null
+                ? of(name, known, null)
+                : new Margin(0, Margin.Basis.CHOICE, byDefault(known).calculation(), true);
     }
 
     /** Returns the margin of a sequence whose documents are given. */
     public Margin afterDocuments(QualifiedName name, Known known) {
-        Long given = lostRows ? given(name) : chosenFor.get(name);
+        Long given = lostRows ? given(name, known) : chosenFor.get(name);
         if (given != null) {
             return chosen(given, known, lostRows);
         } else if (!lostRows) {
@@ -129,12 +145,13 @@ public record MarginRule(
 
     /** The margin of the counters for which the documents of a sequence are no evidence. */
     public long withoutEvidence(QualifiedName name, Known known) {
-        Long given = given(name);
+        Long given = given(name, known);
         return given != null ? given : byDefault(known.withoutLeast()).values();
     }
 
-    private @Nullable Long given(QualifiedName name) {
-        return chosenFor.containsKey(name) ? chosenFor.get(name) : chosen;
+    private @Nullable Long given(QualifiedName name, Known known) {
+        Long ofKind = known.isOfIds() ? chosen : chosenFor.getOrDefault(NUMBERS, chosen);
+        return chosenFor.getOrDefault(name, ofKind);
     }
 
     /** The margin of a sequence without documents, if the user has chosen none. */
@@ -227,7 +244,7 @@ public record MarginRule(
      */
     public void requireKnown(Predicate<QualifiedName> exists, String place) {
         for (QualifiedName name : chosenFor.keySet()) {
-            if (!exists.test(name)) {
+            if (!name.equals(NUMBERS) && !exists.test(name)) {
                 throw new StartupException(
                         StartupException.EXIT_USAGE,
                         "bad value for --margin: "

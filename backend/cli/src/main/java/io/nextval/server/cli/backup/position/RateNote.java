@@ -75,6 +75,7 @@ public record RateNote(Rate rate, Instant restored, @Nullable String text) {
                         new MarginRule.Known(
                                 known.definition(),
                                 known.position(),
+                                known.called(),
                                 known.hasKeys(),
                                 rate,
                                 OLD_DUMP,

@@ -123,7 +123,7 @@ final class Objections {
                         && !subjects.equals(List.of(Doubt.SOURCES));
         if (mayBeLost) {
             finding +=
-                    ".\nIf the database was restored from a backup, or is a replica, add --lost-rows, which skips a margin beyond the documents";
+                    ".\nIf the database was restored from a backup, or is a replica, add --lost-rows, and a --margin SEQUENCE=N to skip beyond the documents";
         }
         if (mayBeLost && suggestsLostRows) {
             // Accepting this doubt would repeat the numbers of all rows that are newer than the

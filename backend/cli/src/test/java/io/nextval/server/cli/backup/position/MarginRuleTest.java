@@ -28,7 +28,7 @@ final class MarginRuleTest {
     }
 
     private static Known known(String options, Rate rate, Duration age) throws SqlException {
-        return new Known(definition(options), 1, false, rate, age, 0);
+        return new Known(definition(options), 1, false, false, rate, age, 0);
     }
 
     @ParameterizedTest
@@ -54,7 +54,13 @@ final class MarginRuleTest {
         Margin margin =
                 MarginRule.byDefault(
                         new Known(
-                                definition(options), position, false, Rate.NONE, Duration.ZERO, 0));
+                                definition(options),
+                                position,
+                                false,
+                                false,
+                                Rate.NONE,
+                                Duration.ZERO,
+                                0));
 
         assertThat(margin.values()).isEqualTo(values);
         assertThat(margin.isNarrow()).isEqualTo(isNarrow);
@@ -79,6 +85,7 @@ final class MarginRuleTest {
                 new Known(
                         definition(""),
                         1,
+                        false,
                         hasKeys,
                         new Rate(lastHour, lastDay),
                         Duration.ofMinutes(ageMinutes),
@@ -90,7 +97,14 @@ final class MarginRuleTest {
     @Test
     void documentsSkipOnlyIfRowsAreLostOrTheUserNamesTheirSequence() throws SqlException {
         Known known =
-                new Known(definition("WITH ACCOUNTS"), 1, true, Rate.NONE, Duration.ZERO, 100_000);
+                new Known(
+                        definition("WITH ACCOUNTS"),
+                        1,
+                        false,
+                        true,
+                        Rate.NONE,
+                        Duration.ZERO,
+                        100_000);
 
         assertThat(MarginRule.DEFAULT.afterDocuments(NAME, known)).isEqualTo(Margin.NONE);
         assertThat(MarginRule.exactly(7).afterDocuments(NAME, known)).isEqualTo(Margin.NONE);

@@ -50,7 +50,7 @@ final class GeneratedIdRestoreIT {
     private boolean endsAtItsValue;
 
     /** Where the dump's statements continue; empty unless it was taken with a margin. */
-    private OptionalLong chosenPosition = OptionalLong.empty();
+    private OptionalLong exactPosition = OptionalLong.empty();
 
     static LongStream seeds() {
         return new Random(Seed.next("GeneratedIdRestoreIT")).longs(Size.of(6, 60));
@@ -91,13 +91,13 @@ final class GeneratedIdRestoreIT {
         int kind = random.nextInt(4);
         if (kind == 3) {
             run("dump", CLUSTER, "-o", dump());
-            chosenPosition = OptionalLong.empty();
+            exactPosition = OptionalLong.empty();
             return;
         }
         long margin = List.of(0, 1_000, 100_000).get(kind);
         run("dump", CLUSTER, "-o", dump(), "--margin=" + margin);
         long last = Long.parseLong(Sql.rows(CLUSTER, "SELECT last_value FROM ids").get(0));
-        chosenPosition = OptionalLong.of(last + (margin + 1) * increment);
+        exactPosition = margin == 0 ? OptionalLong.of(last + increment) : OptionalLong.empty();
     }
 
     private void restoreEachWay(boolean isExact) throws Exception {
@@ -108,12 +108,12 @@ final class GeneratedIdRestoreIT {
         }
         assertThat(positions).as("the positions with more and more evidence").isSorted();
 
-        if (!isExact && chosenPosition.isPresent()) {
-            assertThat(positions.get(0)).isEqualTo(chosenPosition.getAsLong());
+        if (!isExact && exactPosition.isPresent()) {
+            assertThat(positions.get(0)).isEqualTo(exactPosition.getAsLong());
         }
 
-        // A chosen margin may be too small, so the history goes on with an id file.
-        int least = chosenPosition.isPresent() ? 1 : 0;
+        // An exact copy lacks the later ids, so the history goes on with an id file.
+        int least = exactPosition.isPresent() ? 1 : 0;
         int chosen = isExact ? EVIDENCE.size() - 1 : random.nextInt(least, EVIDENCE.size());
         restoreAnew(EVIDENCE.get(chosen), isExact);
         String position = "SELECT last_value, is_called FROM ids";

@@ -212,7 +212,8 @@ final class IdFileIT {
                     .contains("is a standby", "name the primary");
             String url = standby.getJdbcUrl("postgres", "postgres");
             assertThat(restoreFromTable(2, url)).contains("is a standby", "name the primary");
-            assertThat(restoreFromTable(0, url, "--lost-rows")).contains("estimated: public.inv");
+            assertThat(restoreFromTable(0, url, "--lost-rows", "--margin=inv=1000"))
+                    .contains("estimated: public.inv");
         }
     }
 

@@ -107,7 +107,7 @@ final class DocumentDrill {
     /** As {@link #restore}, without the tables. */
     void restoreWithMargin() throws SQLException, InterruptedException {
         cluster = clusters.empty();
-        runWith(0, "restore", "--dump=" + dumpFile());
+        runWith(0, "restore", "--dump=" + dumpFile(), "--margin=*=1000");
     }
 
     private String dumpFile() {

@@ -44,7 +44,7 @@ final class CompressedDumpIT {
                         "-c",
                         "CREATE SEQUENCE invoices WITH ACCOUNTS; SELECT number_for('invoices', 'a')")
                 .done();
-        Run.of("dump", SOURCE, "-o", dump().toString()).done();
+        Run.of("dump", SOURCE, "-o", dump().toString(), "--margin=5000").done();
     }
 
     private static byte[] text() throws IOException {
@@ -55,7 +55,7 @@ final class CompressedDumpIT {
 
     private static Run load(String command, Path file, String url) throws IOException {
         return switch (command) {
-            case "restore" -> Run.of("restore", url, "--dump", file.toString());
+            case "restore" -> Run.of("restore", url, "--dump", file.toString(), "--margin=*=1000");
             case "import" -> Run.of("import", "--from", file.toString(), "--to", url);
             case "file" -> Run.of("sql", url, "-f", file.toString());
             case "include" -> Run.of("sql", url, "-c", "\\i " + file);

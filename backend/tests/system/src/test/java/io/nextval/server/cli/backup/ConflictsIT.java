@@ -54,7 +54,7 @@ final class ConflictsIT {
         create(here, options, "X", "Y");
 
         for (String from : List.of(dump().toString(), old)) {
-            Run run = Run.of("import", "--from", from, "--to", here);
+            Run run = Run.of("import", "--from", from, "--to", here, "--margin=10");
             assertThat(run.exitCode()).as(run.out() + run.err()).isOne();
             assertThat(run.out() + run.err()).contains("number 1", "number 2");
         }
@@ -135,7 +135,14 @@ final class ConflictsIT {
                 .contains("damaged");
         piped(whole, "import", "--to", here, "--from").done();
         piped("C,3\n", "reconcile", here, "--sequence", "s", "--from").done();
-        piped("CREATE SEQUENCE t START 7;\n", "import", "--margin=0", "--to", here, "--from")
+        piped(
+                        "CREATE SEQUENCE t START 7;\n",
+                        "import",
+                        "--margin=0",
+                        "--assume-unused",
+                        "--to",
+                        here,
+                        "--from")
                 .done();
         assertThat(Sql.rows(here, "SELECT number_for('s', 'C')")).containsExactly("3");
         assertThat(Sql.next(here, "t")).isEqualTo(7);

@@ -339,7 +339,7 @@ final class CounterBackupIT {
                 Files.writeString(
                         directory.resolve("other.sql"), "CREATE SEQUENCE " + name + " START 70;\n");
 
-        Run run = load(script.toString());
+        Run run = load(script.toString(), "--assume-unused", "--margin=0");
 
         assertThat(run.exitCode()).isOne();
         assertThat(run.out()).contains("ADVANCE COUNTERS");

@@ -230,7 +230,7 @@ final class DumpIT {
         assertThat(script.exitCode()).isEqualTo(1);
         assertThat(script.err()).contains("42P07");
         assertThat(next(used, "ahead")).isEqualTo(5001);
-        assertThat(next(used, "shop.missing")).isEqualTo(110);
+        assertThat(next(used, "shop.missing")).isEqualTo(10_000_010);
         run(used, List.of("DROP SEQUENCE shop.missing"));
 
         assertThat(
@@ -280,10 +280,10 @@ final class DumpIT {
                         "CREATE SEQUENCE set_back START 70",
                         "SELECT setval('set_back', 7, false)"));
         run(used, List.of("CREATE SEQUENCE drawn INCREMENT 10"));
-        Run.of("import", "--from", old, "--to", used).done();
-        assertThat(next(used, "drawn")).isEqualTo(10_000_051);
-        assertThat(next(used, "set_back")).isEqualTo(10_000_007);
-        assertThat(Run.of("import", "--from", old, "--to", used).done().out())
+        Run.of("import", "--from", old, "--to", used, "--margin=1000").done();
+        assertThat(next(used, "drawn")).isEqualTo(10_051);
+        assertThat(next(used, "set_back")).isEqualTo(1_007);
+        assertThat(Run.of("import", "--from", old, "--to", used, "--margin=1000").done().out())
                 .contains("2 sequences: 2 left alone");
     }
 

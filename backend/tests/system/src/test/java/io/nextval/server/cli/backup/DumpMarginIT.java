@@ -26,7 +26,7 @@ import java.util.List;
 /** A dump gives the positions that its statements say, whatever loads it. */
 @Timeout(120)
 final class DumpMarginIT {
-    private static final List<String> NAMES = List.of("orders", "shard", "down", "short", "keyed");
+    private static final List<String> NAMES = List.of("orders", "shard", "down", "short");
 
     private static final List<LocalNode> nodes = new ArrayList<>();
     private static String old = "";
@@ -47,9 +47,7 @@ final class DumpMarginIT {
                 "CREATE SEQUENCE shard INCREMENT 50 START 3",
                 "CREATE SEQUENCE down INCREMENT -1",
                 "CREATE SEQUENCE short MAXVALUE 500001",
-                "SELECT nextval('short') FROM generate_series(1, 200)",
-                "CREATE SEQUENCE keyed",
-                "SELECT number_for('keyed', 'k')");
+                "SELECT nextval('short') FROM generate_series(1, 200)");
     }
 
     @AfterAll
@@ -67,40 +65,24 @@ final class DumpMarginIT {
     void everyLoadSkipsTheDefaultOnce(String way) throws Exception {
         Run load = load(way, dump());
 
-        assertThat(next()).containsExactly(10_000_042L, 10_000_003L, -10_000_001L, 5_199L, 1_002L);
+        assertThat(next()).containsExactly(10_000_042L, 10_000_003L, -10_000_001L, 5_199L);
         assertThat(load.err()).doesNotContain("WARNING", "earlier release");
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "sql, 0",
-        "edited, 0",
-        "import, 0",
-        "restore, 0",
-        "sql, 1000",
-        "import, 1000",
-        "restore, 1000"
-    })
-    void everyLoadKeepsAChosenMargin(String way, long margin) throws Exception {
-        load(way, dump("--margin=" + margin));
+    @ValueSource(strings = {"sql", "edited", "import", "restore"})
+    void aDumpWithoutAMarginIsAnExactCopy(String way) throws Exception {
+        load(way, dump("--margin=0"));
 
-        assertSkipped(margin);
+        assertSkipped(0);
     }
 
     @Test
-    void theDumpWarnsOfAChosenMarginBelowTheDefault() {
-        assertThat(Run.of("dump", old, "--margin=5000").done().err()).contains("without --margin");
-        assertThat(Run.of("dump", old, "--margin=0").done().err()).isEmpty();
-        assertThat(Run.of("dump", old, "--margin=10000000").done().err())
-                .doesNotContain("without --margin");
-    }
-
-    @Test
-    void aRestoreQuestionsAChosenMarginAndDropsItAfterLostRows() throws Exception {
-        Path dump = dump("--margin=5");
+    void aRestoreQuestionsAnExactCopyAndAddsTheDefaultAfterLostRows() throws Exception {
+        Path dump = dump("--margin=0");
 
         assertThat(Invoices.verdict(load("restore", dump)).lines())
-                .anyMatch(line -> line.startsWith("  action: ") && line.contains("orders skips 5"));
+                .anyMatch(line -> line.startsWith("  action: ") && line.contains("orders skips 0"));
         load("restore", dump, "--lost-rows");
 
         assertThat(Sql.next(fresh, "orders")).isEqualTo(10_000_042);
@@ -116,20 +98,30 @@ final class DumpMarginIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"edited", "import", "restore"})
-    void theLeastMarginOfAScheduledBackupNeverLowersThatOfIds(String way) throws Exception {
-        load(way, dump("--least-margin=50000"));
+    @ValueSource(strings = {"sql", "edited", "import", "restore"})
+    void aChosenMarginIsALowerLimit(String way) throws Exception {
+        load(way, dump("--margin=50000"));
 
-        assertThat(next())
-                .containsExactly(10_000_042L, 10_000_003L, -10_000_001L, 50_201L, 50_002L);
+        assertThat(next()).containsExactly(10_000_042L, 10_000_003L, -10_000_001L, 50_201L);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"sql", "import", "restore"})
-    void anEarlierDumpWithTheDefaultGetsTheMarginOfIdsAndSaysSo(String way) throws Exception {
-        Run load = load(way, asOfAnEarlierRelease(dump("--margin=1000")));
+    @CsvSource({
+        "sql, 1000, ''",
+        "sql, 100, ''",
+        "sql, 3000, ', as --margin says'",
+        "import, 1000, ''",
+        "import, 100, ''",
+        "import, 3000, ', as --margin says'",
+        "restore, 1000, ''",
+        "restore, 100, ''",
+        "restore, 3000, ', as --margin says'"
+    })
+    void anEarlierDumpGetsTheMarginOfIdsAndSaysSo(String way, long margin, String words)
+            throws Exception {
+        Run load = load(way, ofAnEarlierRelease(margin, words));
 
-        assertThat(next()).containsExactly(10_000_042L, 10_000_003L, -10_000_001L, 5_199L, 1_002L);
+        assertThat(Sql.next(fresh, "orders")).isEqualTo(10_000_042);
         assertThat(load.out() + load.err())
                 .contains(
                         switch (way) {
@@ -142,39 +134,21 @@ final class DumpMarginIT {
     @ParameterizedTest
     @ValueSource(strings = {"sql", "import", "restore"})
     void anEarlierDumpWithoutAMarginIsAnExactCopy(String way) throws Exception {
-        load(way, asOfAnEarlierRelease(dump("--margin=0")));
+        load(way, ofAnEarlierRelease(0, ""));
 
-        assertSkipped(0);
-    }
-
-    /** It may be a scheduled backup with NEXTVAL_BACKUP_MARGIN. */
-    @ParameterizedTest
-    @CsvSource({
-        "sql, 5000, 5042",
-        "sql, 100, 142",
-        "import, 5000, 10000042",
-        "import, 100, 10000042",
-        "restore, 5000, 10000042",
-        "restore, 100, 10000042"
-    })
-    void anotherMarginOfAnEarlierDumpIsExactOnlyInAScript(String way, long margin, long next)
-            throws Exception {
-        Run load = load(way, asOfAnEarlierRelease(dump("--margin=" + margin)));
-
-        assertThat(load.err().contains("may not cover the ids")).isEqualTo(way.equals("sql"));
-
-        assertThat(Sql.next(fresh, "orders")).isEqualTo(next);
+        assertThat(Sql.next(fresh, "orders")).isEqualTo(42);
     }
 
     /** At 200 values an hour, the default for a dump of 10 hours is 20,000. */
     @Test
-    void aScriptWarnsOfAMarginThatItsAgeHasOutgrownAndAnImportRaisesIt() throws Exception {
+    void aScriptRefusesAMarginThatItsAgeHasOutgrownAndAnImportRaisesIt() throws Exception {
         Instant taken = Instant.now().minus(Duration.ofHours(10));
-        Path dump = edit(dump(), "taken [^;]+", "taken " + taken);
+        Path dump = edit(dump("--margin=2000"), "taken [^;]+", "taken " + taken);
 
-        assertThat(load("sql", dump).err())
-                .containsPattern("WARNING: .*: public.short 20,0\\d\\d\\R");
-        assertThat(Sql.next(fresh, "short")).isEqualTo(5_199);
+        Run script = Run.of("sql", fresh, "-f", dump.toString());
+        assertThat(script.exitCode()).isEqualTo(1);
+        assertThat(script.err()).containsPattern("public.short 20,0\\d\\d\\R").contains("restore");
+        assertThat(Sql.rows(fresh, "SELECT name FROM nextval.sequences")).isEmpty();
 
         load("import", dump);
         assertThat(Sql.next(fresh, "short")).isBetween(20_201L, 20_300L);
@@ -187,11 +161,19 @@ final class DumpMarginIT {
         return file;
     }
 
-    private static Path asOfAnEarlierRelease(Path dump) throws IOException {
-        return edit(dump, "further on[^;]*", "further on");
+    /** Returns a dump in which the sequence of ids skips only the margin of the first line. */
+    private Path ofAnEarlierRelease(long margin, String words) throws IOException {
+        Path dump = dump("--margin=0");
+        edit(
+                dump,
+                "begin 0 steps further on[^;]*",
+                "begin " + margin + " steps further on" + words);
+        edit(dump, "(?ms)^CREATE SEQUENCE public.down.*?(?=^CREATE SEQUENCE public.orders)", "");
+        edit(dump, "(?ms)^CREATE SEQUENCE public.shard.*?(?=^-- Exact)", "");
+        return edit(dump, "START WITH 42", "START WITH " + (42 + margin));
     }
 
-    /** Changes the first line, and gives the dump a new checksum. */
+    /** Replaces the first match, and gives the dump a new checksum. */
     private static Path edit(Path dump, String regex, String replacement) throws IOException {
         String text = Files.readString(dump).replaceFirst(regex, replacement);
         try (var file = Files.newBufferedWriter(dump)) {
@@ -223,9 +205,7 @@ final class DumpMarginIT {
     }
 
     private static void assertSkipped(long margin) throws SQLException {
-        assertThat(next())
-                .containsExactly(
-                        42 + margin, 3 + 50 * margin, -1 - margin, 201 + margin, 2 + margin);
+        assertThat(next()).containsExactly(42 + margin, 3 + 50 * margin, -1 - margin, 201 + margin);
     }
 
     private static List<Long> next() throws SQLException {

@@ -103,10 +103,15 @@ final class RestoreIT {
             String[] options = {
                 documents("inv", DOCUMENTS), documents("builds", "key,number\nb1,1\nb3,3\n")
             };
-            assertThat(restore(url, dump, options[0], "--dry-run").done().out())
+            assertThat(restore(url, dump, options[0], "--dry-run", "--margin=*=1000").done().out())
                     .contains("public.inv follows its documents");
             assertThat(
-                            restore(url, dump, documents("builds", "number\n2\n"), "--dry-run")
+                            restore(
+                                            url,
+                                            dump,
+                                            documents("builds", "number\n2\n"),
+                                            "--dry-run",
+                                            "--margin=*=1000")
                                     .done()
                                     .out())
                     .contains("would get a second number");
@@ -145,8 +150,13 @@ final class RestoreIT {
                             dumped,
                             Run.of("import", "--from", odd.toString(), "--to", url, "--dry-run")
                                     .done(),
-                            restore(url, odd, documents("\"b\nForged\"", "number,key\n1,k\n1,l\n")),
-                            restore(url, odd).done())) {
+                            restore(url, odd),
+                            restore(
+                                    url,
+                                    odd,
+                                    "--margin=100",
+                                    documents("\"b\nForged\"", "number,key\n1,k\n1,l\n")),
+                            restore(url, odd, "--margin=100").done())) {
                 assertThat(run.out() + run.err())
                         .contains("Forged")
                         .doesNotContain("\nForged", "\u001b");
@@ -277,10 +287,19 @@ final class RestoreIT {
                         "--data",
                         data.toString(),
                         "--yes",
+                        "--margin=*=1000",
                         documents("inv", DOCUMENTS + "acme,26-7,twice\n"));
         assertThat(conflict.exitCode()).isEqualTo(1);
         String repeated = documents("inv", DOCUMENTS + "acme,26-7,a7\n");
-        assertThat(Run.of("recover", "--data", data.toString(), "--yes", repeated).err())
+        assertThat(
+                        Run.of(
+                                        "recover",
+                                        "--data",
+                                        data.toString(),
+                                        "--yes",
+                                        "--margin=*=1000",
+                                        repeated)
+                                .err())
                 .contains("add --line-items");
         Run.of(
                         "recover",
@@ -314,7 +333,12 @@ final class RestoreIT {
                             DOCUMENTS.replace("idle,26-1,i1\n", ""),
                             "--accept public.inv=missing");
             for (Map.Entry<String, String> refusal : refusals.entrySet()) {
-                Run run = restore(target.url(), dump, documents("inv", refusal.getKey()));
+                Run run =
+                        restore(
+                                target.url(),
+                                dump,
+                                documents("inv", refusal.getKey()),
+                                "--margin=*=1000");
                 assertThat(run.exitCode()).isNotZero();
                 assertThat(run.err()).contains(refusal.getValue());
             }
@@ -332,7 +356,7 @@ final class RestoreIT {
                             "warning: check that this margin is enough: public.busy skips 7 values, as --margin says");
             for (String late :
                     List.of(documents("inv", DOCUMENTS), documents("builds", "number\n2\n"))) {
-                assertThat(restore(target.url(), dump, late).err())
+                assertThat(restore(target.url(), dump, late, "--margin=*=1000").err())
                         .contains("nothing was written", "has skipped a margin");
             }
             assertThat(Sql.next(target.url(), "busy")).isEqualTo(30_008);
@@ -370,7 +394,14 @@ final class RestoreIT {
         }
         try (LocalNode target = LocalNode.start(own.resolve("data"))) {
             String rows = "key,number\norder 1,1000\norder 3,1002\nlater," + next + "\n";
-            assertThat(restore(target.url(), file, documents("invoices", rows)).done().out())
+            assertThat(
+                            restore(
+                                            target.url(),
+                                            file,
+                                            documents("invoices", rows),
+                                            "--margin=*=1000")
+                                    .done()
+                                    .out())
                     .contains("the dump has no rates");
             assertThat(Sql.next(target.url(), "invoices")).isEqualTo(next + 1);
             assertThat(one(target.url(), "SELECT number_for('invoices', 'later')"))

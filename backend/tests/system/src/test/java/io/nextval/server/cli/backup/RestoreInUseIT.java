@@ -74,7 +74,7 @@ final class RestoreInUseIT {
         assertThat(Invoices.verdict(invoices.restore(URL).done()))
                 .startsWith("Verdict: no action is needed.");
 
-        Run run = invoices.restore(OTHER).done();
+        Run run = invoices.restore(OTHER, "--margin=*=1000").done();
 
         assertThat(Invoices.verdict(run)).startsWith("Verdict: action is needed");
         assertThat((run.out() + run.err()).lines().map(String::strip))
@@ -106,13 +106,13 @@ final class RestoreInUseIT {
     @Test
     void recognizesTheFirstSequenceOfASlotWithoutItsId() throws Exception {
         StoredState.run(URL, "CREATE SEQUENCE stays", "CREATE SEQUENCE replaced");
-        // With the default margin, every sequence of ids has a line.
-        Run.of("dump", URL, "-o", invoices.dumpFile(), "--margin=500").done();
+        // With any other margin, every sequence of ids has a line.
+        Run.of("dump", URL, "-o", invoices.dumpFile(), "--margin=0").done();
         assertThat(Files.readString(Path.of(invoices.dumpFile())))
                 .doesNotContain("-- Sequence: public stays", "-- Sequence: public replaced");
         StoredState.run(URL, "DROP SEQUENCE replaced", "CREATE SEQUENCE replaced");
 
-        invoices.restore(URL).done();
+        invoices.restore(URL, "--margin=500").done();
 
         assertThat(Sql.next(URL, "stays")).isEqualTo(1);
         assertThat(Sql.next(URL, "replaced")).isEqualTo(501);
@@ -126,7 +126,7 @@ final class RestoreInUseIT {
         }
         invoices.dump(URL);
 
-        invoices.restore(OTHER).done();
+        invoices.restore(OTHER, "--margin=*=1000").done();
 
         assertThat(Sql.next(OTHER, name)).isEqualTo(10_000_002);
     }
@@ -175,7 +175,7 @@ final class RestoreInUseIT {
         assertThat(Invoices.verdict(invoices.restore(OTHER, documents).done()))
                 .contains("continues without a margin", "next number: 3");
         Invoices.dropAll(OTHER);
-        invoices.restore(OTHER).done();
+        invoices.restore(OTHER, "--margin=*=1000").done();
         Sql.execute(OTHER, "ALTER SEQUENCE inv NEW COUNTERS SKIP 0");
 
         for (Run run :

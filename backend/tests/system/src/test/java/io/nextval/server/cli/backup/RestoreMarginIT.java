@@ -75,7 +75,7 @@ final class RestoreMarginIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"restore", "import of a dump", "import of a cluster"})
+    @ValueSource(strings = {"restore", "import"})
     void everyCommandSkipsTheSameDefault(String command) throws Exception {
         StoredState.run(
                 old,
@@ -88,24 +88,23 @@ final class RestoreMarginIT {
                 "SELECT number_for('keyed', 'k')",
                 "CREATE SEQUENCE busy WITH ACCOUNTS",
                 draws("busy", 3_000));
-        app.dump(old);
+        Run.of("dump", old, "-o", app.dumpFile(), "--margin=2000").done();
 
-        String source = command.endsWith("dump") ? app.dumpFile() : old;
         (command.equals("restore")
-                        ? app.restore(fresh)
-                        : Run.of("import", "--from", source, "--to", fresh))
+                        ? app.restore(fresh, "--margin=keyed=2000", "--margin=busy=3000")
+                        : Run.of("import", "--from", app.dumpFile(), "--to", fresh))
                 .done();
 
         assertThat(Sql.next(fresh, "orders")).isEqualTo(10_000_201);
         assertThat(Sql.next(fresh, "shard")).isEqualTo(10_000_003);
         assertThat(Sql.next(fresh, "down")).isEqualTo(-10_000_001);
         assertThat(Sql.next(fresh, "short")).isEqualTo(5_001);
-        assertThat(Sql.next(fresh, "keyed")).isEqualTo(1_002);
+        assertThat(Sql.next(fresh, "keyed")).isEqualTo(2_002);
         assertThat(Sql.next(fresh, "busy")).isEqualTo(6_001);
     }
 
     @Test
-    void recoverSkipsTheSameDefaultAndUsesRates() throws Exception {
+    void recoverSkipsTheSameDefaultAndTheChosenMargins() throws Exception {
         try (ThreeNodes three = new ThreeNodes(own, NodeConfig::asEmbedded)) {
             String url = "jdbc:nextval://" + three.node(1).clientAddress();
             StoredState.run(
@@ -119,11 +118,21 @@ final class RestoreMarginIT {
         app.loseLast();
         String data = "--data=" + own.resolve("n1");
 
-        Run refused = Run.of("recover", data, "--yes", app.documents(true));
+        assertThat(Run.of("recover", data, "--yes", app.documents(true)).err())
+                .contains("--margin public.busy=10000");
+        String busy = "--margin=busy=3000";
+        Run refused = Run.of("recover", data, "--yes", app.documents(true), busy);
         assertThat(refused.exitCode()).isEqualTo(1);
         assertThat(refused.err()).contains("add --lost-rows");
         assertThat(
-                        Run.of("recover", data, "--yes", app.documents(true), "--lost-rows")
+                        Run.of(
+                                        "recover",
+                                        data,
+                                        "--yes",
+                                        app.documents(true),
+                                        "--lost-rows",
+                                        busy,
+                                        "--margin=*=1000")
                                 .done()
                                 .out())
                 .contains(
@@ -151,16 +160,15 @@ final class RestoreMarginIT {
                 old,
                 "CREATE SEQUENCE events FORMAT 'E{N}'",
                 "COMMENT ON SEQUENCE events IS 'it''s; busy'",
-                draws("events", 5_000));
+                draws("events", 8_000));
         app.dump(old);
-        app.restore(fresh).done();
+        app.restore(fresh, "--margin=events=8000").done();
         app.dump(fresh);
         Invoices.dropAll(old);
 
         assertThat(Files.readString(Path.of(app.dumpFile())))
                 .contains("COMMENT ON SEQUENCE public.events IS 'it''s; busy';");
-        app.restore(old).done();
-        assertThat(Sql.next(old, "events")).isEqualTo(15_001);
+        assertThat(app.restore(old).err()).contains("--margin public.events=16000");
     }
 
     @Test
@@ -179,11 +187,22 @@ final class RestoreMarginIT {
                         "--lost-rows")
                 .doesNotContain("action:");
 
-        StoredState.run(old, "CREATE SEQUENCE small AS smallint");
+        StoredState.run(
+                old,
+                "CREATE SEQUENCE small AS smallint",
+                "CREATE SEQUENCE medium MAXVALUE 1000001");
         app.dump(old);
-        assertThat(Invoices.verdict(app.restore(fresh, "--dry-run").done()).lines())
+        assertThat(
+                        Invoices.verdict(
+                                        app.restore(
+                                                        fresh,
+                                                        "--dry-run",
+                                                        "--margin=*=1000",
+                                                        "--margin=small=1000")
+                                                .done())
+                                .lines())
                 .filteredOn(line -> line.startsWith("  action: "))
-                .anyMatch(line -> line.contains("public.small skips 1,000"))
+                .anyMatch(line -> line.contains("public.medium skips 10,000"))
                 .anyMatch(line -> line.contains("public.inv by 1,000"))
                 .noneMatch(line -> line.contains("public.orders"));
     }
@@ -218,7 +237,7 @@ final class RestoreMarginIT {
         String documents = app.documents(true);
 
         app.restore(fresh, documents).done();
-        app.restore(fresh, documents, "--lost-rows").done();
+        app.restore(fresh, documents, "--lost-rows", "--margin=*=1000").done();
 
         assertThat(
                         Sql.rows(
@@ -236,7 +255,7 @@ final class RestoreMarginIT {
         issue(old, "acme", 3);
         app.dump(old);
         String documents = app.documents(true);
-        app.restore(fresh, documents, "--lost-rows").done();
+        app.restore(fresh, documents, "--lost-rows", "--margin=*=1000").done();
         app.dump(fresh);
         Invoices.dropAll(old);
 
@@ -304,8 +323,11 @@ final class RestoreMarginIT {
                 .contains("--lost-rows")
                 .doesNotContain("--accept");
 
-        app.restore(fresh, documents, "--lost-rows").done();
-        assertThat(Invoices.verdict(app.restore(fresh, documents, "--lost-rows").done()))
+        app.restore(fresh, documents, "--lost-rows", "--margin=*=1000").done();
+        assertThat(
+                        Invoices.verdict(
+                                app.restore(fresh, documents, "--lost-rows", "--margin=*=1000")
+                                        .done()))
                 .startsWith("Verdict: action is needed.")
                 .contains("estimated: public.inv skips 1,000 values")
                 .doesNotContain("proven:", "Set the counters that are in use");
@@ -381,7 +403,15 @@ final class RestoreMarginIT {
         assertThat(app.restore(fresh, changes("ALTER SEQUENCE inv RENAME TO a")).err())
                 .contains("already has sequence public.a");
         String created = changes(Invoices.CREATE.replace(" inv ", " invoices "));
-        assertThat(Invoices.verdict(app.restore(fresh, documents, created, "--dry-run").done()))
+        assertThat(
+                        Invoices.verdict(
+                                app.restore(
+                                                fresh,
+                                                documents,
+                                                created,
+                                                "--dry-run",
+                                                "--margin=*=1000")
+                                        .done()))
                 .contains("action: Check that public.invoices is not public.inv under a new name");
 
         String renames =

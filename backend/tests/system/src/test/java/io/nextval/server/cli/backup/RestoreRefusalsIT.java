@@ -168,7 +168,12 @@ final class RestoreRefusalsIT {
                                 + " CREATE SEQUENCE receipts START 5 WITH ACCOUNTS;");
         Path rows = Files.writeString(directory.resolve("rows.csv"), "number\n5\n6\n");
 
-        invoices.restore(TARGET, "--changes=" + changes, "--documents=receipts=" + rows).done();
+        invoices.restore(
+                        TARGET,
+                        "--changes=" + changes,
+                        "--documents=receipts=" + rows,
+                        "--margin=*=1000")
+                .done();
 
         assertThat(Sql.next(TARGET, "receipts")).isEqualTo(7);
         assertThat(Sql.next(TARGET, "shop.ids")).isEqualTo(1005);

@@ -116,11 +116,11 @@ final class StateTableFaultIT {
     private void assertCopies(StoredState state, String url, String name) throws SQLException {
         String copy = "jdbc:nextval:mem:state-table-" + name;
         String file = clusters.newDirectory().resolve("dump.sql").toString();
-        Run.of("dump", url, "-o", file, "--margin=30").done();
+        Run.of("dump", url, "-o", file, "--margin=0").done();
 
         Run.of("sql", copy + "-loaded", "-q", "-f", file).done();
-        state.assertKept("dump and load", copy + "-loaded", 30, true);
-        Run.of("import", "--from", file, "--to", copy + "-file").done();
+        state.assertKept("dump and load", copy + "-loaded", 0, true);
+        Run.of("import", "--from", file, "--to", copy + "-file", "--margin=30").done();
         state.assertKept("import from a file", copy + "-file", 30, true);
         Run.of("import", "--from", url, "--to", copy + "-cluster", "--margin=40").done();
         state.assertKept("import from a cluster", copy + "-cluster", 40, false);

@@ -67,7 +67,7 @@ final class SummarizedBackupIT {
 
     /** With a margin of 5, the range also reaches beyond the position in the dump. */
     @ParameterizedTest
-    @CsvSource({"1, 1000", "-1, 5"})
+    @CsvSource({"1, 2000", "-1, 5"})
     void hasARangeThatGrowsOverTheEndOfAPage(int step, long margin) throws Exception {
         Sql.execute(SOURCE, CREATE + " INCREMENT " + step);
         draw(1, 20);
@@ -140,7 +140,7 @@ final class SummarizedBackupIT {
                                     throw e.getCause();
                                 }
                             });
-            ClusterDump.write((Connection) watched, DumpMargin.chosen(0), out);
+            ClusterDump.write((Connection) watched, DumpMargin.of(0), out);
         }
         assertThat(raced).isTrue();
         assertThat(out.toString()).contains("ADD KEYS");
@@ -171,7 +171,7 @@ final class SummarizedBackupIT {
             writer.take(new AddKeys(NAME, PackedKeys.write(key.array(), 0, key.position())));
         }
         Sql.execute(SOURCE, "ALTER SEQUENCE s NO LOADING");
-        Run.of("dump", SOURCE, "-o", dump()).done();
+        Run.of("dump", SOURCE, "-o", dump(), "--margin=2000").done();
 
         load(way);
 
@@ -205,7 +205,7 @@ final class SummarizedBackupIT {
     private void load(String way) {
         switch (way) {
             case "sql" -> Run.of("sql", TARGET, "-q", "-f", dump()).done();
-            case "restore" -> Run.of("restore", TARGET, "--from", dump()).done();
+            case "restore" -> Run.of("restore", TARGET, "--from", dump(), "--margin=*=1000").done();
             case "import" ->
                     Run.of("import", "--from", dump(), "--to", TARGET, "--margin=0").done();
             default -> Run.of("import", "--from", SOURCE, "--to", TARGET, "--margin=0").done();
@@ -237,12 +237,12 @@ final class SummarizedBackupIT {
                                 directory.resolve("keep.sql"),
                                 documented.group(1).replace("invoices", "s"));
 
-        Run.of("restore", TARGET, "--dump", dump(), aged, keep).done();
+        Run.of("restore", TARGET, "--dump", dump(), aged, keep, "--margin=0").done();
 
         // The same node summarizes a copy that is restored later, without the documented step.
         Sql.execute(TARGET, "ALTER SEQUENCE s RENAME TO archived");
         try {
-            Run.of("restore", TARGET, "--dump", dump(), aged).done();
+            Run.of("restore", TARGET, "--dump", dump(), aged, "--margin=0").done();
             await().atMost(Duration.ofSeconds(60))
                     .until(() -> Sql.rows(TARGET, settled + " AND sequence_name = 's'").isEmpty());
             String details = settled.replace("*", "number, key, drawn_by, drawn_at");
@@ -279,7 +279,7 @@ final class SummarizedBackupIT {
                     }
                 };
         try (Connection source = DriverManager.getConnection(SOURCE)) {
-            ClusterDump.write(source, DumpMargin.chosen(margin), out);
+            ClusterDump.write(source, DumpMargin.of(margin), out);
         }
         assertThat(raced).isTrue();
         Files.writeString(Path.of(dump()), out.toString());

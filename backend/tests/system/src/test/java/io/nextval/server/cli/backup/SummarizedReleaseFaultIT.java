@@ -47,7 +47,7 @@ final class SummarizedReleaseFaultIT {
                 "SELECT settle('s', 1)");
         StoredState.run(old, "CREATE SEQUENCE ready WITH ACCOUNTS PROTECTED");
 
-        Run.of("dump", SOURCE, "-o", dump).done();
+        Run.of("dump", SOURCE, "-o", dump, "--margin=0").done();
         Run.of("sql", old, "-q", "-f", dump).done();
         assertThat(Sql.rows(old, "SELECT number_for('s', 'order')")).containsExactly("1");
         assertThat(Run.of("dump", old).done().out()).contains("ADD ACCOUNTS");
@@ -71,7 +71,7 @@ final class SummarizedReleaseFaultIT {
     }
 
     private static void assertRefused(String dump, String target, String message) {
-        Run.of("dump", SOURCE, "-o", dump).done();
+        Run.of("dump", SOURCE, "-o", dump, "--margin=0").done();
         Run run = Run.of("import", "--from", dump, "--to", target);
         assertThat(run.exitCode()).as(run.out() + run.err()).isOne();
         assertThat((run.out() + run.err()).replaceAll("\\s+", " ")).contains(message);

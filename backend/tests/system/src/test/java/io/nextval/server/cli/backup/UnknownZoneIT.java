@@ -87,7 +87,16 @@ final class UnknownZoneIT {
         assertThat(Files.readString(dump)).contains("TIME ZONE '" + ZONE + "'");
 
         Sql.execute(url, "DROP SEQUENCE dumped, dumped_too");
-        Run load = Run.of("import", "--from", dump.toString(), "--to", url, "--include", "dumped*");
+        Run load =
+                Run.of(
+                        "import",
+                        "--from",
+                        dump.toString(),
+                        "--to",
+                        url,
+                        "--include",
+                        "dumped*",
+                        "--margin=0");
         assertThat(load.exitCode()).isEqualTo(1);
         assertThat(load.out() + load.err()).contains(ZONE, "update Java");
         assertThat(Sql.next(url, "dumped_too")).isPositive();

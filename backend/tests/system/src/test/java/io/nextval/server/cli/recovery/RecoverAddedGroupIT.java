@@ -62,7 +62,8 @@ final class RecoverAddedGroupIT {
         uncountLastGroup(n1); // it has the group, but its creation has not finished
 
         RecoverRun.of(n1, "--retire", "--yes").done();
-        RecoverRun run = RecoverRun.of(n2, "--with", n1.toString(), "--yes").done();
+        RecoverRun run =
+                RecoverRun.of(n2, "--with", n1.toString(), "--yes", "--margin=*=1000").done();
 
         assertThat(run.out())
                 .containsPattern("group 4 +from the log of node n1")

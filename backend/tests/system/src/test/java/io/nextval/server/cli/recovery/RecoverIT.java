@@ -74,6 +74,9 @@ final class RecoverIT {
                     "CREATE SEQUENCE gone",
                     "DROP SEQUENCE gone");
 
+    private static final String NUMBERS = "--margin=*=1000";
+    private static final String FEW = "--margin=few=1000";
+
     @TempDir private static Path directory = Path.of("");
 
     @TempDir private Path own = Path.of("");
@@ -155,7 +158,7 @@ final class RecoverIT {
     void advancesEachSequenceAndChangesNothingElse() throws Exception {
         Path data = left();
 
-        RecoverRun.of(data, "--yes").done();
+        RecoverRun.of(data, "--yes", NUMBERS, FEW).done();
 
         try (Node node = start(data)) {
             assertThat(read(node, "SELECT nextval('orders'), nextval('shop.down')"))
@@ -187,7 +190,7 @@ final class RecoverIT {
     @Test
     void othersJoinIt() throws Exception {
         Path data = left();
-        RecoverRun.of(data, "--yes").done();
+        RecoverRun.of(data, "--yes", NUMBERS, FEW).done();
 
         try (Node first = start(data)) {
             NodeConfig config =
@@ -219,19 +222,19 @@ final class RecoverIT {
         }
         Files.createFile(mark);
 
-        RecoverRun run = RecoverRun.of(data, "--yes");
+        RecoverRun run = RecoverRun.of(data, "--yes", NUMBERS, FEW);
 
         assertThat(run.exitCode()).isEqualTo(3);
         assertThat(run.err()).contains("differs from", mark.toString());
         Files.delete(mark);
-        RecoverRun.of(data, "--yes").done();
+        RecoverRun.of(data, "--yes", NUMBERS, FEW).done();
     }
 
     @Test
     void printsThePlanAndChangesNothingWithoutATerminal() throws Exception {
         Path data = left();
 
-        RecoverRun run = RecoverRun.of(data);
+        RecoverRun run = RecoverRun.of(data, NUMBERS, FEW);
 
         assertThat(run.exitCode()).isEqualTo(2);
         assertThat(run.err()).contains("nothing was changed", "--yes").hasLineCount(1);
@@ -247,7 +250,7 @@ final class RecoverIT {
                         "public.set_back was moved backward by its last change",
                         "public.gone was dropped by one of the last statements",
                         "only if " + OTHERS + " cannot come back");
-        RecoverRun.of(data, "--yes").done();
+        RecoverRun.of(data, "--yes", NUMBERS, FEW).done();
     }
 
     @ParameterizedTest
@@ -256,7 +259,7 @@ final class RecoverIT {
         Path data = left();
         String before = Files.readString(data.resolve("node.properties"));
 
-        RecoverRun run = RecoverRun.typed(typed, data);
+        RecoverRun run = RecoverRun.typed(typed, data, NUMBERS, FEW);
 
         assertThat(run.exitCode()).isEqualTo(1);
         assertThat(run.out()).endsWith("Type yes to continue: ");
@@ -269,7 +272,7 @@ final class RecoverIT {
     void keepsTheOldDataWhenTheUserConfirms() throws Exception {
         Path data = left();
 
-        assertThat(RecoverRun.typed("yes\n", data).done().out())
+        assertThat(RecoverRun.typed("yes\n", data, NUMBERS, FEW).done().out())
                 .contains("nextval server --id n2 --data " + data);
 
         try (Stream<Path> kept = Files.list(data)) {
@@ -288,7 +291,7 @@ final class RecoverIT {
     void resumesAfterBeingKilledDuringTheSwap(boolean movedIn) throws Exception {
         Path data = left();
         String identity = Files.readString(data.resolve("node.properties"));
-        RecoverRun.of(data, "--yes").done();
+        RecoverRun.of(data, "--yes", NUMBERS, FEW).done();
         Path made = Files.createDirectory(data.resolve("recovered"));
         Files.move(data.resolve("node.properties"), made.resolve("node.properties"));
         Files.writeString(data.resolve("node.properties"), identity);
@@ -296,7 +299,7 @@ final class RecoverIT {
             Files.move(data.resolve("raft"), made.resolve("raft"));
         }
 
-        assertThat(RecoverRun.of(data).done().out())
+        assertThat(RecoverRun.of(data, NUMBERS, FEW).done().out())
                 .contains("Completed an earlier recovery that was interrupted");
 
         assertServes(data);
@@ -311,7 +314,7 @@ final class RecoverIT {
         RecoverRun.of(other, "--margin", "7", "--yes").done();
         copy(other, data.resolve("recovered"));
 
-        RecoverRun.of(data, "--yes").done();
+        RecoverRun.of(data, "--yes", NUMBERS, FEW).done();
 
         assertThat(data.resolve("recovered")).doesNotExist();
         assertServes(data);
@@ -337,7 +340,7 @@ final class RecoverIT {
     @Test
     void refusesADirectoryThatIsGivenTwice() throws Exception {
         Path data = left();
-        RecoverRun run = RecoverRun.of(data, "--with", data + "/.", "--yes");
+        RecoverRun run = RecoverRun.of(data, "--with", data + "/.", "--yes", NUMBERS, FEW);
         assertThat(run.exitCode()).isEqualTo(3);
         assertThat(run.err()).contains("is given twice");
     }
@@ -373,7 +376,7 @@ final class RecoverIT {
     @Test
     void doesNotKnowTheTimeOfTheLastEntryWithoutALog() throws Exception {
         Path data = left();
-        RecoverRun.of(data, "--yes").done();
+        RecoverRun.of(data, "--yes", NUMBERS, FEW).done();
 
         StringWriter plan = new StringWriter();
         try (StoppedNode node = StoppedNode.open(data)) {

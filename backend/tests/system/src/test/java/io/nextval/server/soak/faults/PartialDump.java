@@ -27,7 +27,7 @@ final class PartialDump extends Writer {
     /** Runs the code of {@code nextval dump}, without a margin. */
     void take(Connection cluster) throws SQLException, IOException {
         try {
-            String unused = ClusterDump.write(cluster, DumpMargin.chosen(0), this);
+            String unused = ClusterDump.write(cluster, DumpMargin.of(0), this);
         } catch (IOException e) {
             if (match().isEmpty()) {
                 throw e;

@@ -1,0 +1,92 @@
+package io.nextval.server.cli.backup;
+
+import io.nextval.server.cli.backup.position.MarginRule;
+import io.nextval.server.cli.backup.position.MissingMargins;
+import io.nextval.sql.error.SqlException;
+import io.nextval.sql.model.Days;
+import io.nextval.sql.model.QualifiedName;
+import io.nextval.sql.model.SequenceDefinition;
+import io.nextval.sql.statement.AccountCall;
+import io.nextval.sql.statement.AddKeys;
+import io.nextval.sql.statement.AdvanceCounters;
+import io.nextval.sql.statement.CreateSequence;
+import io.nextval.sql.statement.Select;
+import io.nextval.sql.statement.Statement;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Takes the statements of a dump, and finds the sequences that an import or a script would load
+ * with a guessed margin. One thread.
+ */
+public final class DumpedSequences {
+    private final Map<QualifiedName, SequenceDefinition> definitions = new LinkedHashMap<>();
+    private final Set<QualifiedName> withKeys = new HashSet<>();
+    private final Set<QualifiedName> exhausted = new HashSet<>();
+    private @Nullable QualifiedName created;
+
+    /** Whether {@link #take} may need a statement. */
+    public static boolean needs(String sql) {
+        return sql.contains("CREATE SEQUENCE ")
+                || sql.contains(" ADD KEYS ")
+                || sql.startsWith("SELECT ");
+    }
+
+    public boolean hasKeys(QualifiedName name) {
+        return withKeys.contains(name);
+    }
+
+    /** Returns none if the user has chosen the margin of the dump. */
+    public MissingMargins missingMargins(DumpPositions positions, Predicate<QualifiedName> loaded) {
+        MissingMargins missing = new MissingMargins();
+        Instant now = Instant.now();
+        definitions.forEach(
+                (name, definition) -> {
+                    if (positions.margin().values() == MarginRule.VALUES_MIN && loaded.test(name)) {
+                        MarginRule.Known known = known(name, definition, positions, now);
+                        missing.check(name, known, MarginRule.byDefault(known), false);
+                    }
+                });
+        return missing;
+    }
+
+    private MarginRule.Known known(
+            QualifiedName name, SequenceDefinition dumped, DumpPositions positions, Instant now) {
+        AdvanceCounters.Position inStatement =
+                new AdvanceCounters.Position(
+                        "", Days.NONE, dumped.start(), exhausted.contains(name));
+        return positions.known(
+                name,
+                dumped,
+                positions.exact(name, dumped, inStatement),
+                withKeys.contains(name),
+                now);
+    }
+
+    public void take(Statement statement) throws IOException {
+        if (statement instanceof CreateSequence create) {
+            created = create.name();
+            try {
+                definitions.put(create.name(), create.options().resolve());
+            } catch (SqlException e) {
+                throw new IOException(
+                        "the definition of sequence %s is invalid: %s"
+                                .formatted(create.name().toSql(), e.getMessage()),
+                        e);
+            }
+        } else if (statement instanceof AddKeys keys) {
+            withKeys.add(keys.name());
+        } else if (created != null
+                && (statement instanceof Select || statement instanceof AccountCall)) {
+            exhausted.add(created);
+        }
+    }
+}

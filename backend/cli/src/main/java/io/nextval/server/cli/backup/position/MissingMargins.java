@@ -1,0 +1,136 @@
+package io.nextval.server.cli.backup.position;
+
+import io.nextval.server.config.StartupException;
+import io.nextval.server.text.PlainText;
+import io.nextval.sql.model.QualifiedName;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * Collects the sequences whose margin the user must choose, so that one refusal names them all. One
+ * thread.
+ *
+ * <p>Only ids have a default margin, because only they can skip so far that a burst does not
+ * matter. People read all other numbers, so their margin must be small, and a rate does not show
+ * how small is safe. The same holds for ids with a small range, and a default that would use up a
+ * sequence is no safe choice either.
+ */
+public final class MissingMargins {
+    private static final int NAMED_MAX = 20;
+    private static final long SUGGESTION_MIN = 10_000;
+
+    private record Missing(QualifiedName name, long suggestion, String cause) {}
+
+    private final List<Missing> numbers = new ArrayList<>();
+
+    /** Those that {@link MarginRule#NUMBERS} may not cover, so that each needs its own option. */
+    private final List<Missing> named = new ArrayList<>();
+
+    /**
+     * Notes a sequence, unless its margin is proven, chosen, or a default of ids that fits.
+     *
+     * @param hasStoredIds whether the margin follows the ids of an id file
+     */
+    public void check(
+            QualifiedName name, MarginRule.Known known, Margin margin, boolean hasStoredIds) {
+        long left = known.valuesLeft();
+        if (margin.basis() == Margin.Basis.EVIDENCE
+                || margin.basis() == Margin.Basis.CHOICE
+                || left == 0) {
+            return;
+        }
+        // The estimate grows until the user repeats the command, so the suggestion is larger.
+        long doubled = PositionRule.sum(margin.values(), margin.values());
+        long suggestion =
+                Math.max(margin.values(), Math.min(Math.max(SUGGESTION_MIN, doubled), left / 2));
+        if (margin.values() >= left) {
+            named.add(
+                    new Missing(
+                            name,
+                            left,
+                            String.format(
+                                    Locale.ROOT,
+                                    "it had %,d values left, and may have issued them all. This margin uses it up; choose a smaller one if you know that it issued fewer",
+                                    left)));
+        } else if (!known.isOfIds()) {
+            numbers.add(new Missing(name, suggestion, cause(known)));
+        } else if (margin.basis() == Margin.Basis.RATE
+                && margin.isNarrow()
+                && !hasStoredIds
+                && known.least() <= MarginRule.VALUES_MIN) {
+            named.add(
+                    new Missing(
+                            name,
+                            suggestion,
+                            "its range is too small for the default of ids; an --id-file also helps"));
+        }
+    }
+
+    private static String cause(MarginRule.Known known) {
+        if (known.definition().accounts()) {
+            return "it keeps accounts";
+        } else if (known.definition().numbering().hasCounters()) {
+            return "it has series or periods";
+        }
+        return known.hasKeys() ? "it has idempotency keys" : "it has a format";
+    }
+
+    /**
+     * Refuses to go on if a margin is missing.
+     *
+     * @param lostRows whether documents cannot replace a margin
+     */
+    public void requireNone(boolean lostRows) {
+        if (!isEmpty()) {
+            throw new StartupException(
+                    StartupException.EXIT_FAILURE, "nothing was written: " + refusal(lostRows));
+        }
+    }
+
+    public boolean isEmpty() {
+        return numbers.isEmpty() && named.isEmpty();
+    }
+
+    /** Returns the refusal of a command other than a restore, which cannot take these options. */
+    public String referToRestore() {
+        return "load this dump with nextval restore, because " + refusal(false);
+    }
+
+    private String refusal(boolean lostRows) {
+        List<String> lines = new ArrayList<>();
+        lines.add(
+                "it is unknown how many numbers these sequences have issued beyond their last known one. "
+                        + (lostRows
+                                ? "Add"
+                                : "To continue without a gap, give their documents with --table-file or --documents. Otherwise add")
+                        + " the following options. The values are suggestions: each must exceed what the sequence may have issued, or numbers repeat.");
+        if (numbers.size() > NAMED_MAX) {
+            lines.add(
+                    line(
+                            "*",
+                            numbers.stream().mapToLong(Missing::suggestion).max().orElseThrow(),
+                            String.format(
+                                    Locale.ROOT,
+                                    "for %,d sequences with accounts, keys, series, periods or a format, such as %s",
+                                    numbers.size(),
+                                    numbers.get(0).name().toSql())));
+        } else {
+            numbers.forEach(each -> lines.add(line(each)));
+        }
+        named.forEach(each -> lines.add(line(each)));
+        lines.add("See docs/reference/disasters.md#the-margin");
+        return String.join("\n", lines);
+    }
+
+    private static String line(Missing missing) {
+        return line(missing.name().toSql(), missing.suggestion(), missing.cause());
+    }
+
+    private static String line(String name, long values, String cause) {
+        String value = name + "=" + values;
+        String word = name.matches("[\\w.]+") ? value : "'" + value.replace("'", "'\\''") + "'";
+        return PlainText.oneLine("  --margin " + word + "    # " + cause);
+    }
+}
