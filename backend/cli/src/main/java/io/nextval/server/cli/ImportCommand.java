@@ -14,22 +14,22 @@ import io.nextval.server.cli.connect.Passwords;
 import io.nextval.server.cli.connect.SourceDatabase;
 import io.nextval.server.cli.connect.Target;
 import io.nextval.server.cli.importing.Caps;
-import io.nextval.server.cli.importing.CapsAdvice;
-import io.nextval.server.cli.importing.ColumnAdvice;
 import io.nextval.server.cli.importing.DumpLoader;
 import io.nextval.server.cli.importing.DumpScript;
 import io.nextval.server.cli.importing.ImportOptions;
 import io.nextval.server.cli.importing.Importer;
 import io.nextval.server.cli.importing.Outcome;
+import io.nextval.server.cli.importing.Remarks;
 import io.nextval.server.cli.importing.Report;
 import io.nextval.server.cli.importing.SeveralSources;
 import io.nextval.server.cli.importing.SmallMargins;
-import io.nextval.server.cli.importing.Steps;
+import io.nextval.server.cli.importing.SourceRule;
 import io.nextval.server.cli.importing.script.Dump;
 import io.nextval.server.cli.importing.script.lexer.Dialect;
 import io.nextval.server.cli.importing.source.ImportFile;
 import io.nextval.server.cli.importing.source.NameFilter;
 import io.nextval.server.cli.importing.source.ReadOptions;
+import io.nextval.server.cli.importing.source.Source;
 import io.nextval.server.cli.options.CapsOption;
 import io.nextval.server.cli.options.ConnectionOptions;
 import io.nextval.server.cli.options.PasswordOptions;
@@ -62,6 +62,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
@@ -79,7 +80,7 @@ import java.util.function.Predicate;
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:All selected sequences were imported, or were already up to date.",
-            "1:Some sequences failed, --caps left some without a cap, --lift-caps found repeated ids, or the source could not be"
+            "1:The source needs --caps or --margin, some sequences failed, --caps left some without a cap, --lift-caps found repeated ids, or the source could not be"
                     + " read. It is safe to run the import again.",
             "2:Invalid arguments, a missing driver, an unknown schema, or a file that is not"
                     + " SQL.",
@@ -91,6 +92,9 @@ final class ImportCommand implements Callable<Integer> {
     private final Streams streams;
     private final Map<String, String> environment;
     private @Nullable String emptyCluster;
+
+    /** Why the import must only look for changes; see {@link SourceRule}. */
+    private @Nullable String objection;
 
     @Option(
             names = "--from",
@@ -177,7 +181,7 @@ final class ImportCommand implements Callable<Integer> {
             description =
                     "Number of values that each sequence skips, to cover those that the"
                             + " source issues until its clients switch over. It is added to the --margin of a Nextval dump, or else to 1000."
-                            + " Default: that of nextval restore if the source is Nextval, otherwise 1000.")
+                            + " 0 says that the source has stopped. A database needs that or --caps, whose default margin is 1000. Any other source needs a margin, except a Nextval dump of ids.")
     private @Nullable Long margin;
 
     @Mixin private CapsOption caps = new CapsOption();
@@ -203,6 +207,12 @@ final class ImportCommand implements Callable<Integer> {
                     "Use only the positions of the sequences; do not check their columns"
                             + " for higher values.")
     private boolean noColumns;
+
+    @Option(
+            names = "--assume-unused",
+            description =
+                    "Start the sequences of a script or of migrations at their first value, if the files give no position.")
+    private boolean assumeUnused;
 
     @Option(
             names = "--column-names",
@@ -260,6 +270,10 @@ final class ImportCommand implements Callable<Integer> {
     public Integer call() throws IOException, SQLException {
         check();
         caps.check(from, margin, noColumns);
+        if (!caps.isGiven() && !caps.lifts()) {
+            boolean ofDatabase = from.stream().map(ImportFile::path).anyMatch(Objects::isNull);
+            objection = SourceRule.objection(ofDatabase, margin);
+        }
         if (from.size() > 1 || caps.isGiven() || idFile != null) {
             return importSeveral();
         }
@@ -366,6 +380,7 @@ final class ImportCommand implements Callable<Integer> {
 
     private int load(Path dump, @Nullable Charset charset, String name)
             throws IOException, SQLException {
+        objection = null; // A dump has its own margin.
         Target target = target();
         DumpSource file = new DumpScript(dump, charset);
         String clusterId = DumpMarks.clusterId(dump, charset);
@@ -404,7 +419,9 @@ final class ImportCommand implements Callable<Integer> {
                             loaded)
                     .forEach(streams::warn);
         }
-        if (byRule && positions != null && positions.margin().kind() == DumpMargin.Kind.INCOMPLETE) {
+        if (byRule
+                && positions != null
+                && positions.margin().kind() == DumpMargin.Kind.INCOMPLETE) {
             streams.err().println(DumpMarks.ADDED_MARGIN + " The report shows the next values.");
         }
         if (!dryRun) {
@@ -440,6 +457,12 @@ final class ImportCommand implements Callable<Integer> {
                 Connection cluster = open(target)) {
             List<Outcome> outcomes;
             try {
+                if (objection != null && Source.of(database).isNextval()) {
+                    // A dry run does not show whether keys and accounts would be added.
+                    objection = null;
+                    Optional.ofNullable(SourceRule.objection(false, margin))
+                            .ifPresent(this::refuse);
+                }
                 outcomes = Importer.run(database, schemas, reading(), cluster, writing());
             } catch (SQLException e) {
                 throw new StartupException(
@@ -460,11 +483,12 @@ final class ImportCommand implements Callable<Integer> {
     }
 
     private ReadOptions reading() {
-        return new ReadOptions(new NameFilter(include, exclude), columnNames, !noColumns);
+        return new ReadOptions(
+                new NameFilter(include, exclude), columnNames, !noColumns, assumeUnused);
     }
 
     private ImportOptions writing() {
-        return writing(MarginRule.VALUES_MIN, margin == null, null);
+        return writing(MarginRule.VALUES_MIN, false, null);
     }
 
     private ImportOptions writing(
@@ -472,7 +496,7 @@ final class ImportCommand implements Callable<Integer> {
         return new ImportOptions(
                 margin == null ? defaultMargin : margin,
                 cache == null ? 0 : cache,
-                dryRun,
+                dryRun || objection != null,
                 withPrivileges,
                 byRule,
                 dump,
@@ -481,45 +505,16 @@ final class ImportCommand implements Callable<Integer> {
     }
 
     private int print(String source, List<Outcome> outcomes) {
+        if (objection != null && SourceRule.wouldChange(outcomes)) {
+            refuse(objection);
+        }
         new Report(streams.out()).print(outcomes, output);
-        boolean lost = outcomes.stream().anyMatch(o -> o.kind() == Outcome.Kind.NOT_TRIED);
-        boolean failed = lost || outcomes.stream().anyMatch(o -> o.kind() == Outcome.Kind.FAILED);
-        if (lost) {
-            streams.err()
-                    .println(
-                            "Action is needed, because the import is incomplete. The connection to the cluster was lost. When the cluster"
-                                    + " is reachable, run the same import again to import the"
-                                    + " remaining sequences.");
-        }
-        if (dryRun) {
-            streams.err().println("Dry run: nothing was written.");
-        }
-        if (outcomes.isEmpty()) {
-            streams.err()
-                    .println(
-                            "There is nothing to import in "
-                                    + source
-                                    + ": it defines no sequence or auto-increment column, or the"
-                                    + " options select none.");
-        }
-        if (!dryRun && Importer.skipsInNewCounters(outcomes)) {
-            streams.err()
-                    .println(
-                            "Action is needed after the cut-over, or every new counter begins with a gap. "
-                                    + DumpMarks.NEW_COUNTERS.formatted("the source was read"));
-        }
-        String steps = Steps.advice(outcomes);
-        if (!steps.isEmpty()) {
-            streams.err().println(steps);
-        }
-        String columns = caps.isGiven() || caps.lifts() ? "" : ColumnAdvice.of(outcomes);
-        if (!columns.isEmpty()) {
-            streams.err().println(columns);
-        }
-        if (!caps.isGiven() && !caps.lifts()) {
-            CapsAdvice.of(from, outcomes).ifPresent(streams::warn);
-        }
-        return failed ? StartupException.EXIT_FAILURE : 0;
+        boolean countersRun = !caps.isGiven() && !caps.lifts() && (margin == null || margin > 0);
+        Remarks.of(source, outcomes, dryRun, countersRun).forEach(streams.err()::println);
+        Set<Outcome.Kind> failures = Set.of(Outcome.Kind.FAILED, Outcome.Kind.NOT_TRIED);
+        return outcomes.stream().map(Outcome::kind).anyMatch(failures::contains)
+                ? StartupException.EXIT_FAILURE
+                : 0;
     }
 
     private void check() {

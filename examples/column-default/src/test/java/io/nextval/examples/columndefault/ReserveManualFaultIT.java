@@ -71,12 +71,12 @@ final class ReserveManualFaultIT {
     }
 
     @Test
-    void anImportWithoutCapsSaysSoAndTheSetUpRefusesIt(@TempDir Path directory) throws Exception {
+    void theSetUpRefusesAnImportWithoutCaps(@TempDir Path directory) throws Exception {
         Deployment deployment = deployments.start(Version.NEWEST, directory, 1);
         Database shop = shard(deployment, "bigserial");
-        String command = "nextval import --from 'jdbc:" + shop.uri() + "'";
+        String command = "nextval import --from 'jdbc:" + shop.uri() + "' --margin 0";
 
-        assertThat(run(deployment, directory, command)).contains("uncapped", "--caps");
+        assertThat(run(deployment, directory, command)).contains("created");
 
         deployment.install(shop);
         shop.refuses(

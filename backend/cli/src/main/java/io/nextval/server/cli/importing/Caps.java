@@ -27,6 +27,7 @@ public final class Caps {
     private static final int SHOWN_MAX = 20;
 
     private final List<String> origins;
+    private final boolean hasStatements;
     private final String earlier;
     private final List<String> statements = new ArrayList<>();
     private final List<String> leftOut = new ArrayList<>();
@@ -41,9 +42,12 @@ public final class Caps {
      * Creates an empty list of caps.
      *
      * @param origins the names of the sources
+     * @param hasStatements false if the user must cap the sources, because they are of another
+     *     database system or of several
      * @param earlier the statements that earlier imports have written to the same file
      */
-    public Caps(List<String> origins, String earlier) {
+    public Caps(List<String> origins, boolean hasStatements, String earlier) {
+        this.hasStatements = hasStatements;
         this.origins = origins;
         this.earlier = earlier;
     }
@@ -55,7 +59,9 @@ public final class Caps {
     MergedSequence prepare(
             MergedSequence merged, List<Share> shares, TargetCluster cluster, long margin)
             throws SQLException {
-        if (merged.refusal() != null || !(merged.finding() instanceof SourceSequence sequence)) {
+        if (!hasStatements
+                || merged.refusal() != null
+                || !(merged.finding() instanceof SourceSequence sequence)) {
             return merged;
         } else if (shares.stream().allMatch(share -> share.counter() != null)) {
             return cluster.place(sequence.name()) != null
@@ -83,7 +89,7 @@ public final class Caps {
         if (sequence.isPast(planned.end())
                 || !ColumnLimits.problem(sequence, planned.end()).isEmpty()) {
             return merged.refused(
-                    "the cut-over needs the ids up to %s, which do not fit into its column; use a smaller --margin, widen the column, or stop the old instances first and import without --caps"
+                    "the cut-over needs the ids up to %s, which do not fit into its column; use a smaller --margin, widen the column, or stop the old instances first and import with --margin 0 in place of --caps"
                             .formatted(planned.end()));
         }
         ranges.put(sequence.name(), planned);
@@ -106,14 +112,25 @@ public final class Caps {
                     leaveOut(outcome, "it has no next value");
                 } else if (outcome.isColumn()) {
                     addMoves(outcome, shares);
-                } else if (shares.get(0).sqlName() == null) {
-                    leaveOut(outcome, "it is a sequence of MariaDB, which you must cap yourself");
+                } else if (!hasStatements || shares.get(0).sqlName() == null) {
+                    SourceSequence sequence = (SourceSequence) shares.get(0).finding();
+                    leaveOut(
+                            outcome,
+                            "cap it yourself, with %s %s NO CYCLE"
+                                    .formatted(
+                                            sequence.ascending() ? "MAXVALUE" : "MINVALUE",
+                                            cap(sequence, outcome.next())));
                 } else {
                     add(outcome, outcome.next(), shares);
                 }
             }
             default -> {} // The report shows the failure.
         }
+    }
+
+    private static BigInteger cap(SourceSequence sequence, BigInteger boundary) {
+        return boundary.subtract(
+                sequence.increment().multiply(BigInteger.valueOf(DISTANCE_IN_INCREMENTS)));
     }
 
     private void addMoves(Outcome outcome, List<Share> shares) {
@@ -136,9 +153,7 @@ public final class Caps {
         String start = "";
         for (Share share : shares) {
             SourceSequence sequence = (SourceSequence) share.finding();
-            BigInteger distance =
-                    sequence.increment().multiply(BigInteger.valueOf(DISTANCE_IN_INCREMENTS));
-            BigInteger cap = boundary.subtract(distance);
+            BigInteger cap = cap(sequence, boundary);
             if (sequence.cycle()) {
                 leaveOut(
                         outcome,

@@ -3,14 +3,11 @@ package io.nextval.server.cli.importing;
 import io.nextval.server.cli.backup.CounterDump;
 import io.nextval.server.cli.backup.live.AccountPages;
 import io.nextval.server.cli.backup.live.Definitions;
-import io.nextval.server.cli.backup.live.DumpPages;
 import io.nextval.server.cli.backup.live.KeyPages;
 import io.nextval.server.cli.backup.live.RenamedException;
 import io.nextval.server.cli.backup.live.TransferMark;
-import io.nextval.server.cli.backup.position.MarginRule;
 import io.nextval.server.cli.backup.position.Position;
 import io.nextval.server.cli.backup.position.PositionRule;
-import io.nextval.server.cli.backup.position.Rate;
 import io.nextval.server.cli.backup.records.RecordSink;
 import io.nextval.server.cli.backup.records.RecordSpool;
 import io.nextval.server.cli.importing.source.Finding;
@@ -29,7 +26,6 @@ import java.math.BigInteger;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -88,16 +84,13 @@ final class ClusterRecords implements Records, AutoCloseable {
     }
 
     /** Reads the counters and quotas of the source, and returns the loads by target name. */
-    Map<String, SequenceLoad> loads(ImportOptions given) throws SQLException, IOException {
-        Map<QualifiedName, DumpPages.Sequence> usage = given.byRule() ? readUsage() : Map.of();
+    Map<String, SequenceLoad> loads(ImportOptions options) throws SQLException, IOException {
         Map<QualifiedName, DumpedCounters> counters = readCounters();
         Map<String, SequenceLoad> loads = new LinkedHashMap<>();
         for (Pair pair : pairs.values()) {
             SourceSequence sequence = pair.sequence();
             BigInteger last = sequence.last();
             long value = (last == null ? sequence.next() : last).longValueExact();
-            ImportOptions options =
-                    given.byRule() ? given.withMargin(defaultMargin(pair, value, usage)) : given;
             PositionRule rule = new PositionRule(pair.definition(), options.margin());
             Position position = rule.continued(value, last != null);
             if (position.cut() && !pair.hasCounters()) {
@@ -119,34 +112,6 @@ final class ClusterRecords implements Records, AutoCloseable {
         }
         readQuotas(loads);
         return loads;
-    }
-
-    /** The rates and keys of the sequences; empty unless the source shows them to this user. */
-    private Map<QualifiedName, DumpPages.Sequence> readUsage() throws SQLException {
-        try {
-            return new DumpPages(source).sequences(pairs::containsKey);
-        } catch (SQLException e) {
-            if (SqlState.INSUFFICIENT_PRIVILEGE.equals(e.getSQLState())
-                    || SqlState.UNDEFINED_TABLE.equals(e.getSQLState())) {
-                return Map.of();
-            }
-            throw e;
-        }
-    }
-
-    private static long defaultMargin(
-            Pair pair, long position, Map<QualifiedName, DumpPages.Sequence> all) {
-        DumpPages.Sequence usage = all.get(NextvalCatalog.nameOf(pair.sequence()));
-        return MarginRule.byDefault(
-                        new MarginRule.Known(
-                                pair.definition(),
-                                position,
-                                pair.sequence().last() != null,
-                                usage != null && usage.mayHaveKeys(),
-                                usage == null ? Rate.NONE : usage.rate(),
-                                Duration.ZERO,
-                                0))
-                .values();
     }
 
     /** The definition with the CACHE that the user asked for, if it can have one. */

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *     Nextval source, and otherwise none
  * @param dryRun whether nothing is written
  * @param privileges whether a cluster in use gets the users and privileges of a dump
- * @param byRule whether a sequence of Nextval gets the default of {@link MarginRule}, in place of
+ * @param byRule whether a sequence of a dump gets the default of {@link MarginRule}, in place of
  *     the margin
  * @param dump the positions and rates of the dump that is loaded; null if the margin is added to
  *     its statements as they are

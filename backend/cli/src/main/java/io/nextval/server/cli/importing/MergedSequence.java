@@ -23,7 +23,12 @@ import java.util.stream.Stream;
 record MergedSequence(Finding finding, @Nullable String refusal, List<String> remarks) {
     private static final List<String> TYPES = List.of("smallint", "integer", SourceSequence.BIGINT);
 
-    static MergedSequence of(String name, List<Share> shares) {
+    /**
+     * Merges the sequences of one name.
+     *
+     * @param amongOthers whether the import has several sources, so that the report names them
+     */
+    static MergedSequence of(String name, List<Share> shares, boolean amongOthers) {
         List<SourceSequence> all = new ArrayList<>();
         for (Share share : shares) {
             if (share.finding() instanceof Unreadable unreadable) {
@@ -46,7 +51,7 @@ record MergedSequence(Finding finding, @Nullable String refusal, List<String> re
         SourceSequence merged =
                 new SourceSequence(
                         all.size() == 1
-                                ? leader.source()
+                                ? (amongOthers ? leader.source() : furthest.source())
                                 : described.source() + " in " + all.size() + " sources",
                         name,
                         all.stream()

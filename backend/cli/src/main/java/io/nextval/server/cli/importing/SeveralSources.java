@@ -145,7 +145,7 @@ public final class SeveralSources implements AutoCloseable {
         Map<String, List<String>> remarks = new HashMap<>();
         for (Map.Entry<String, List<Share>> named : shares.entrySet()) {
             String name = named.getKey();
-            MergedSequence merged = MergedSequence.of(name, named.getValue());
+            MergedSequence merged = MergedSequence.of(name, named.getValue(), origins.size() > 1);
             if (caps != null) {
                 merged = caps.prepare(merged, named.getValue(), cluster, options.margin());
             }

@@ -31,7 +31,7 @@ public final class CapsOption {
                     "Write the statements that keep the sources from reaching the values of the created sequences."
                             + " For PostgreSQL, the import appends them to FILE. For MariaDB and MySQL, it writes a"
                             + " new file for each source, with the source's number in the name if there are several,"
-                            + " and caps the sequences on the cluster.")
+                            + " and caps the sequences on the cluster. For other databases, it names the caps that you must set.")
     private @Nullable Path file;
 
     @Option(
@@ -40,6 +40,9 @@ public final class CapsOption {
                     "End a cut-over from MariaDB or MySQL: move each sequence past the sources' counters, and"
                             + " remove the MAXVALUE that --caps gave it. A MAXVALUE above the counters stays. Use it only after the last old instance has stopped.")
     private boolean lift;
+
+    /** Whether the import can write the statements for all sources. */
+    private boolean hasStatements;
 
     public boolean isGiven() {
         return file != null;
@@ -51,12 +54,8 @@ public final class CapsOption {
 
     /** Refuses what would leave a created sequence without its cap. */
     public void check(List<String> sources, @Nullable Long margin, boolean noColumns) {
-        boolean mySql =
-                sources.stream()
-                        .allMatch(
-                                source ->
-                                        source.startsWith("jdbc:mariadb:")
-                                                || source.startsWith("jdbc:mysql:"));
+        boolean mySql = allAre(sources, "jdbc:(mariadb|mysql):.*");
+        hasStatements = mySql || allAre(sources, "jdbc:postgresql:.*");
         if (lift && (file != null || !mySql)) {
             throw usage(
                     "--lift-caps applies only without --caps, and if every --from is a jdbc:mariadb: or jdbc:mysql: URL");
@@ -64,10 +63,8 @@ public final class CapsOption {
             throw usage("--lift-caps checks the ids of the sources; leave out --no-columns");
         } else if (file == null) {
             return;
-        } else if (!mySql
-                && !sources.stream().allMatch(source -> source.startsWith("jdbc:postgresql:"))) {
-            throw usage(
-                    "--caps applies only if every --from is a jdbc:postgresql: URL, or if every one is a jdbc:mariadb: or jdbc:mysql: URL; for other sources, see docs/reference/import.md#caps");
+        } else if (sources.stream().noneMatch(source -> source.startsWith("jdbc:"))) {
+            throw usage("--caps applies only to a database; for a file, choose a --margin");
         } else if (margin != null && margin < Caps.DISTANCE_IN_INCREMENTS) {
             throw usage(
                     "--caps needs a --margin of at least %d, because a cap must not lie before the source's next value"
@@ -90,6 +87,10 @@ public final class CapsOption {
         }
     }
 
+    private static boolean allAre(List<String> sources, String pattern) {
+        return sources.stream().allMatch(source -> source.matches("(?s)" + pattern));
+    }
+
     /** The file for one source's counters, such as {@code caps-2.sql}. */
     private Path fileOf(int source, int sources) {
         Path given = Objects.requireNonNull(file);
@@ -107,7 +108,9 @@ public final class CapsOption {
             return null;
         }
         return new Caps(
-                sources, Files.exists(file) ? new String(Files.readAllBytes(file), UTF_8) : "");
+                sources,
+                hasStatements,
+                Files.exists(file) ? new String(Files.readAllBytes(file), UTF_8) : "");
     }
 
     /**

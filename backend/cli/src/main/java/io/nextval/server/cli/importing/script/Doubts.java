@@ -11,6 +11,10 @@ import io.nextval.server.cli.importing.script.lexer.Dialect;
  * @param positions whether the file gives the position of any auto-increment column
  */
 record Doubts(Dialect dialect, boolean exported, boolean rows, boolean positions) {
+    static final String NO_ROWS = "its table has no rows";
+    static final String ASSUMED_UNUSED =
+            "assumed unused, because the file does not give its current position";
+
     /**
      * The decision.
      *
@@ -29,7 +33,7 @@ record Doubts(Dialect dialect, boolean exported, boolean rows, boolean positions
             return new Answer(true, "");
         }
         if (column && rows) {
-            return new Answer(true, dialect == Dialect.MYSQL ? "" : "its table has no rows");
+            return new Answer(true, dialect == Dialect.MYSQL ? "" : NO_ROWS);
         }
         if (dialect == Dialect.MYSQL && column && positions) {
             return new Answer(true, "");
@@ -40,8 +44,7 @@ record Doubts(Dialect dialect, boolean exported, boolean rows, boolean positions
                     "the file gives its start value but not its current position; "
                             + wayOut(column));
         }
-        return new Answer(
-                true, "assumed unused, because the file does not give its current position");
+        return new Answer(true, ASSUMED_UNUSED);
     }
 
     /** A remedy that works in every dialect. */

@@ -50,6 +50,11 @@ public record Found(
                 null, null, Map.of(), reason);
     }
 
+    /** Whether {@code next} holds only if nothing has drawn from it since the script ran. */
+    public boolean isAssumedUnused() {
+        return doubt.equals(Doubts.ASSUMED_UNUSED) || doubt.equals(Doubts.NO_ROWS);
+    }
+
     /** Whether this is no sequence, but a part of the file that may define some. */
     public boolean isUnreadPart() {
         return object.isEmpty();

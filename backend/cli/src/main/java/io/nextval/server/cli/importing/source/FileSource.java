@@ -120,6 +120,11 @@ public final class FileSource {
         BigInteger next = found.next();
         if (next == null) {
             return new Unreadable(source, name, found.doubt());
+        } else if (found.isAssumedUnused() && !options.assumeUnused()) {
+            return new Unreadable(
+                    source,
+                    name,
+                    "the file does not give its current position; import from the database, or add --assume-unused if it has issued no value");
         }
         try {
             SourceSequence sequence =

@@ -25,7 +25,8 @@ final class DumpTableTest {
                     System.getProperty("basedir", ""),
                     "src/test/resources/io/nextval/server/cli/dumps");
     private static final ReadOptions ALL =
-            new ReadOptions(new NameFilter(List.of(), List.of()), ReadOptions.COLUMN_NAMES, true);
+            new ReadOptions(
+                    new NameFilter(List.of(), List.of()), ReadOptions.COLUMN_NAMES, true, true);
 
     @Test
     void findsTheSequencesOfEachTool() throws IOException {

@@ -188,10 +188,12 @@ abstract class AbstractMySqlCapsIT {
                 .close();
 
         ImportRun plain = importFrom("unmoved", "--include=earlier*");
+        ImportRun stopped = ImportRun.of(url("unmoved"), to, "--include=earlier*", "--margin=0");
         ImportRun run = importFrom("unmoved", caps());
 
-        assertThat(plain.exitCode()).isZero();
-        assertThat(plain.err()).contains("stop all old instances first", "earlier_id_seq");
+        assertThat(plain.exitCode()).isOne();
+        assertThat(plain.err()).contains("nothing was written", "--margin 0");
+        assertThat(stopped.exitCode()).isZero();
         assertThat(run.exitCode()).isEqualTo(1);
         assertThat(run.line("tiny_id_seq")).contains("failed", "stop the old instances first");
         assertThat(run.err())

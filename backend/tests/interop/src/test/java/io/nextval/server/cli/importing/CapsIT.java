@@ -235,7 +235,7 @@ final class CapsIT {
 
             ImportRun.of(from, to, options[0], options[1], "--dry-run");
             assertThat(file).doesNotExist();
-            ImportRun run = ImportRun.of(from, to, options);
+            ImportRun run = ImportRun.of(from, to, options[0], options[1], "--margin=0");
 
             assertThat(run.exitCode()).as(run.out() + run.err()).isZero();
             assertThat(file)
@@ -256,7 +256,8 @@ final class CapsIT {
             assertThat(Sql.next(cluster, "pets_seq")).isEqualTo(8001);
 
             Files.writeString(file, "edited");
-            assertThat(ImportRun.of(from, to, options).err()).contains("stays as it is");
+            assertThat(ImportRun.of(from, to, options[0], options[1], "--margin=0").err())
+                    .contains("stays as it is");
             assertThat(file).hasContent("edited");
         }
     }
@@ -293,7 +294,7 @@ final class CapsIT {
         String source = "jdbc:postgresql:never-opened";
         String caps = "--caps=" + directory.resolve("caps.sql");
 
-        assertRefused(ImportRun.of("jdbc:h2:mem:caps", TO, caps), "jdbc:postgresql: URL");
+        assertRefused(ImportRun.of(directory.toString(), TO, caps), "only to a database");
         assertRefused(ImportRun.of(source, TO, "--lift-caps"), "jdbc:mysql: URL");
         assertRefused(ImportRun.of(source, TO, caps, "--margin=1"), "--margin of at least 2");
         assertRefused(ImportRun.of(source, TO, "--caps=" + directory), "not a regular file");

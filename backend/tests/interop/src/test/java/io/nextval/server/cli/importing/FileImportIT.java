@@ -74,7 +74,7 @@ final class FileImportIT {
         assertThat(second.out()).contains("1 sequence: 1 left alone");
         assertThat(second.err()).isEmpty();
         String counter = file("counter.sql", "CREATE TABLE `tally` (id int AUTO_INCREMENT KEY);");
-        assertThat(ImportRun.of(counter, TO, "--dry-run").err())
+        assertThat(ImportRun.of(counter, TO, "--dry-run", "--assume-unused").err())
                 .contains("stop all old instances first", "tally_id_seq");
         try (Connection cluster = DriverManager.getConnection(TO)) {
             Sql.run(cluster, "ALTER SEQUENCE pooled INCREMENT BY 1");
@@ -102,7 +102,10 @@ final class FileImportIT {
         String text = before + "CREATE SEQUENCE \"Gr\u00f6\u00dfe\";\r\nSELECT 1;\r\n";
         Path file =
                 Files.write(directory.resolve("a.sql"), text.getBytes(Charset.forName(encoding)));
-        List<String> more = option.isEmpty() ? List.of("--dry-run") : List.of("--dry-run", option);
+        List<String> more =
+                option.isEmpty()
+                        ? List.of("--dry-run", "--assume-unused")
+                        : List.of("--dry-run", "--assume-unused", option);
         assertThat(
                         ImportRun.of(file.toString(), TO, more.toArray(String[]::new))
                                 .line("Gr\u00f6\u00dfe"))
@@ -134,7 +137,12 @@ final class FileImportIT {
     @MethodSource("io.nextval.server.cli.importing.ScriptCase#all")
     void understandsAScriptOrFailsItsSequences(ScriptCase script) throws Exception {
         ImportRun run =
-                ImportRun.of(file("script.sql", script.text()), TO, "--dry-run", "--margin=0");
+                ImportRun.of(
+                        file("script.sql", script.text()),
+                        TO,
+                        "--dry-run",
+                        "--margin=0",
+                        "--assume-unused");
 
         script.expected()
                 .forEach(
@@ -162,7 +170,8 @@ final class FileImportIT {
             })
     void tellsAnExportWithoutItsHeaderFromAScript(String before, int exitCode) throws Exception {
         String text = before.replace('~', '\n') + "\nCREATE SEQUENCE exported START WITH 1;";
-        ImportRun run = ImportRun.of(file("structure.sql", text), TO, "--dry-run");
+        ImportRun run =
+                ImportRun.of(file("structure.sql", text), TO, "--dry-run", "--assume-unused");
 
         assertThat(run.out())
                 .contains(exitCode == 0 ? "assumed unused" : "but not its current position");

@@ -58,7 +58,7 @@ final class FolderImportIT {
     }
 
     private ImportRun run(String... options) {
-        List<String> all = new ArrayList<>(List.of("--dry-run", "--margin=0"));
+        List<String> all = new ArrayList<>(List.of("--dry-run", "--margin=0", "--assume-unused"));
         all.addAll(List.of(options));
         return ImportRun.of(folder.toString(), TO, all.toArray(String[]::new));
     }

@@ -48,12 +48,20 @@ final class ImportFaultIT {
             assertThat(without.exitCode()).isEqualTo(2);
             assertThat(without.err()).contains("no driver for " + url);
             String[] with = {
-                "--from", url, "--from-user", "owner", "--driver-jar", jar.toString(), "--to", to
+                "--from",
+                url,
+                "--from-user",
+                "owner",
+                "--driver-jar",
+                jar.toString(),
+                "--to",
+                to,
+                "--margin=0"
             };
             ImportRun first = run(with);
             assertThat(first.exitCode()).as("%s", first.err()).isZero();
             assertThat(first.line("orders"))
-                    .isEqualTo("sequence PUBLIC.ORDERS | orders | | | 1012 | created");
+                    .isEqualTo("sequence PUBLIC.ORDERS | orders | | | 12 | created");
             ImportRun second = run(with);
             assertThat(second.exitCode()).isZero();
             assertThat(second.out()).contains("1 sequence: 1 left alone");

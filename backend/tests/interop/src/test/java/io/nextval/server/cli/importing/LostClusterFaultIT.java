@@ -81,8 +81,8 @@ final class LostClusterFaultIT {
         assertThat(after.get("middle")).isGreaterThanOrEqualTo(MOVED_ON_TO - 1);
         try (Connection client = DriverManager.getConnection(cluster.url())) {
             for (int i = 1; i <= EACH; i++) {
-                assertThat(Sql.next(client, "a" + i)).isEqualTo(1000 + i);
-                assertThat(Sql.next(client, "z" + i)).isEqualTo(1000 + i);
+                assertThat(Sql.next(client, "a" + i)).isEqualTo(i);
+                assertThat(Sql.next(client, "z" + i)).isEqualTo(i);
             }
         }
 
@@ -101,7 +101,7 @@ final class LostClusterFaultIT {
                 Sql.run(source, "CREATE SEQUENCE a" + i + " START WITH " + i);
                 Sql.run(source, "CREATE SEQUENCE z" + i + " START WITH " + i);
             }
-            Sql.run(source, "CREATE SEQUENCE middle START WITH 5000");
+            Sql.run(source, "CREATE SEQUENCE middle START WITH " + MOVED_ON_TO);
         }
         return url;
     }
@@ -115,7 +115,8 @@ final class LostClusterFaultIT {
                 "--driver-jar",
                 ImportProcess.driverJar().toString(),
                 "--to",
-                to);
+                to,
+                "--margin=0");
     }
 
     private ImportRun again(String source, TestCluster cluster) throws Exception {

@@ -106,11 +106,17 @@ final class MariaDbImportIT {
                 "GRANT SELECT ON shop.* TO reader");
         Path password = Files.writeString(directory.resolve("password"), "let me read\n");
         String[] login = {
-            "--from-user", "reader", "--from-password-file", password.toString(), "--margin", "20"
+            "--from-user",
+            "reader",
+            "--from-password-file",
+            password.toString(),
+            "--margin",
+            "20",
+            "--dry-run"
         };
         ImportRun first = ImportRun.of(server + "shop" + PLAIN, TO, login);
         assertThat(first.exitCode()).as(first.out() + first.err()).isEqualTo(1);
-        assertThat(first.out()).contains("7 sequences: 5 created, 2 failed");
+        assertThat(first.out()).contains("7 sequences: 5 would be created, 2 failed");
         assertThat(first.line("tiny_id_seq"))
                 .endsWith(
                         "| 120 | | | failed: the margin of 20 values goes beyond MAXVALUE 127; use a"
@@ -118,16 +124,19 @@ final class MariaDbImportIT {
         assertThat(first.line("huge_id_seq"))
                 .contains("failed: its next value")
                 .contains("64 bits");
-        assertThat(Sql.next(cluster, "orders")).isEqualTo(121);
-        assertThat(Sql.next(cluster, "fresh")).isEqualTo(120);
-        assertThat(Sql.next(cluster, "down")).isEqualTo(-22);
-        assertThat(Sql.next(cluster, "invoice_id_seq")).isEqualTo(24);
-        assertThat(Sql.next(cluster, "big_id_seq")).isEqualTo(5_000_000_020L);
+        String[] stopped = {login[0], login[1], login[2], login[3], "--margin=0"};
+        assertThat(ImportRun.of(server + "shop" + PLAIN, TO, stopped).out())
+                .contains("7 sequences: 6 created, 1 failed");
+        assertThat(Sql.next(cluster, "orders")).isEqualTo(101);
+        assertThat(Sql.next(cluster, "fresh")).isEqualTo(40);
+        assertThat(Sql.next(cluster, "down")).isEqualTo(-2);
+        assertThat(Sql.next(cluster, "invoice_id_seq")).isEqualTo(4);
+        assertThat(Sql.next(cluster, "big_id_seq")).isEqualTo(5_000_000_000L);
 
-        ImportRun second = ImportRun.of(server + "shop" + PLAIN, TO, login);
-        assertThat(second.out()).contains("7 sequences: 5 left alone, 2 failed");
+        ImportRun second = ImportRun.of(server + "shop" + PLAIN, TO, stopped);
+        assertThat(second.out()).contains("7 sequences: 6 left alone, 1 failed");
         assertThat(second.line("invoice_id_seq"))
-                .isEqualTo("column shop.Invoice.id | invoice_id_seq | 3 | 24 | 25 | left alone");
+                .isEqualTo("column shop.Invoice.id | invoice_id_seq | 3 | 4 | 5 | left alone");
 
         Sql.run(source, "USE shop", "INSERT INTO Invoice VALUES (100, 1)");
         ImportRun moved =
@@ -137,10 +146,10 @@ final class MariaDbImportIT {
                         "--schema=shop",
                         "--include=inv*,tiny*",
                         "--exclude=tiny*",
-                        "--margin=20");
+                        "--margin=0");
         assertThat(moved.exitCode()).as(moved.out() + moved.err()).isZero();
         assertThat(moved.out()).contains("1 sequence: 1 moved on");
-        assertThat(Sql.next(cluster, "invoice_id_seq")).isEqualTo(121);
+        assertThat(Sql.next(cluster, "invoice_id_seq")).isEqualTo(101);
     }
 
     /** Unlike MariaDB's driver, it also rejects savepoints on a read-only connection. */
@@ -154,11 +163,11 @@ final class MariaDbImportIT {
                 "INSERT INTO market.visitor (n) VALUES (1), (2), (3)");
         String mySql = server.replace("jdbc:mariadb:", "jdbc:mysql:") + "market?sslMode=DISABLED";
         ImportRun run =
-                ImportRun.of(mySql + "&useInformationSchema=false" + ADMIN, TO, "--margin=20");
+                ImportRun.of(mySql + "&useInformationSchema=false" + ADMIN, TO, "--margin=0");
         assertThat(run.exitCode()).as(run.out() + run.err()).isZero();
         assertThat(run.out()).contains("2 sequences: 2 created");
-        assertThat(Sql.next(cluster, "stalls")).isEqualTo(21);
-        assertThat(Sql.next(cluster, "visitor_id_seq")).isEqualTo(24);
+        assertThat(Sql.next(cluster, "stalls")).isEqualTo(1);
+        assertThat(Sql.next(cluster, "visitor_id_seq")).isEqualTo(4);
     }
 
     @Test

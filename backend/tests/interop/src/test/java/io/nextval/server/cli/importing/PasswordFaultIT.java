@@ -84,6 +84,7 @@ final class PasswordFaultIT {
                                 "owner",
                                 "--to",
                                 node.clientAddress().toString(),
+                                "--margin=0",
                                 "-U",
                                 "boss"));
         arguments.addAll(List.of(more));

@@ -67,6 +67,12 @@ final class PostgresImportIT {
         return ImportRun.of(from, TO, args);
     }
 
+    @TempDir private Path files = Path.of("");
+
+    private String caps() {
+        return "--caps=" + files.resolve("caps.sql");
+    }
+
     @Test
     void readsDocuments(@TempDir Path directory) throws SQLException {
         Sql.run(source, "CREATE SCHEMA books");
@@ -159,8 +165,9 @@ final class PostgresImportIT {
                                 "SELECT count(*) FROM pg_sequences WHERE sequencename = 'plain'"))
                 .isZero();
 
-        ImportRun first = run("a", "--margin", "10");
-        assertThat(first.exitCode()).as(first.out() + first.err()).isZero();
+        ImportRun first = run("a", "--margin", "10", caps());
+        assertThat(first.exitCode()).as(first.out() + first.err()).isOne();
+        assertThat(first.err()).contains("ring: it has CYCLE");
         assertThat(first.line("plain")).isEqualTo("sequence a.plain | plain | 41 | | 52 | created");
         assertThat(first.out()).contains("10 sequences: 10 created");
         assertThat(Sql.next(cluster, "plain")).isEqualTo(52);
@@ -187,7 +194,7 @@ final class PostgresImportIT {
         assertThat(Sql.next(cluster, "plain")).isEqualTo(53);
 
         Sql.run(source, "SELECT nextval('a.plain') FROM generate_series(1, 9)");
-        ImportRun moved = run("a", "--margin", "10");
+        ImportRun moved = run("a", "--margin", "10", caps());
         assertThat(moved.line("plain")).endsWith("| plain | 50 | 53 | 61 | moved on");
         assertThat(moved.out()).contains("10 sequences: 1 moved on, 9 left alone");
         assertThat(Sql.next(cluster, "plain")).isEqualTo(61);
@@ -200,7 +207,7 @@ final class PostgresImportIT {
                 "CREATE SCHEMA yearly",
                 "CREATE SEQUENCE yearly.bills START 5",
                 "SELECT setval('yearly.bills', 900)");
-        assertThat(run("yearly").line("bills")).endsWith("| 1901 | created");
+        assertThat(run("yearly", caps()).line("bills")).endsWith("| 1901 | created");
         assertThat(Sql.next(cluster, "bills")).isEqualTo(1901);
         Sql.run(cluster, "ALTER SEQUENCE bills RESTART");
         assertThat(Sql.next(cluster, "bills")).isEqualTo(5);
@@ -261,7 +268,7 @@ final class PostgresImportIT {
                 "GRANT SELECT ON rights.open, rights.secret_id_seq, rights.rows_id_seq TO reader",
                 "GRANT SELECT ON rights.rows TO reader");
         String as = postgres.url("reader", "postgres");
-        ImportRun run = ImportRun.of(as, TO, "--schema", "rights");
+        ImportRun run = ImportRun.of(as, TO, "--schema", "rights", caps());
         assertThat(run.exitCode()).isEqualTo(1);
         assertThat(run.line("hidden"))
                 .contains(
@@ -274,7 +281,7 @@ final class PostgresImportIT {
         assertThat(run.line("rows_id_seq")).contains("row-level security");
         assertThat(run.line("open")).endsWith("created");
         assertThat(run.out()).contains("4 sequences: 1 created, 3 failed");
-        ImportRun again = ImportRun.of(as, TO, "--schema", "rights", "--no-columns");
+        ImportRun again = ImportRun.of(as, TO, "--schema", "rights", "--no-columns", caps());
         assertThat(again.exitCode()).isEqualTo(1);
         assertThat(again.out()).contains("4 sequences: 2 created, 1 left alone, 1 failed");
         assertThat(again.line("secret_id_seq")).endsWith("created");
@@ -319,7 +326,7 @@ final class PostgresImportIT {
             for (int i = 1; i <= 20; i++) {
                 last = 50_000L * i;
                 Sql.run(source, "SELECT setval('busy.drawn', " + last + ")");
-                ImportRun run = run("busy", "--margin", "100");
+                ImportRun run = run("busy", "--margin", "100", caps());
                 assertThat(run.line("drawn")).endsWith("moved on");
                 assertThat(Sql.next(cluster, "drawn")).isGreaterThan(last + 100);
             }

@@ -64,6 +64,10 @@ final class PostgresShapesIT {
         }
     }
 
+    private String caps() {
+        return "--caps=" + directory.resolve("caps.sql");
+    }
+
     @Test
     void printsTheDocumentedTable() throws Exception {
         in(
@@ -77,11 +81,12 @@ final class PostgresShapesIT {
                             "INSERT INTO lines VALUES (5000)",
                             "CREATE SEQUENCE tickets",
                             "SELECT setval('tickets', 990)");
-                    assertThat(ImportRun.of(from, to, "--include=lines*").exitCode()).isZero();
+                    assertThat(ImportRun.of(from, to, "--include=lines*", caps()).exitCode())
+                            .isZero();
                     assertThat(Sql.next(cluster, "lines_id_seq")).isEqualTo(6001);
                     Sql.run(cluster, "CREATE SEQUENCE tickets", "SELECT setval('tickets', 1900)");
-                    ImportRun run = ImportRun.of(from, to);
-                    assertThat(run.exitCode()).as(run.err()).isZero();
+                    ImportRun run = ImportRun.of(from, to, caps());
+                    assertThat(run.err()).contains("tickets: it was on the cluster before");
                     assertThat(run.out()).isEqualTo(tableOfThePage());
                 });
     }
@@ -101,7 +106,7 @@ final class PostgresShapesIT {
                 "cutover",
                 (source, cluster, from, to) -> {
                     Sql.run(source, "CREATE SEQUENCE invoices", "SELECT setval('invoices', 41)");
-                    ImportRun first = ImportRun.of(from, to, "--margin=3");
+                    ImportRun first = ImportRun.of(from, to, "--margin=3", caps());
                     assertThat(first.line("invoices")).endsWith("| 41 | | 45 | created");
                     Sql.run(source, "ALTER SEQUENCE invoices MAXVALUE 44");
                     List<Long> given = new ArrayList<>();
@@ -162,8 +167,10 @@ final class PostgresShapesIT {
                                             to,
                                             "--margin=40000",
                                             "--dry-run",
+                                            "--assume-unused",
                                             "--dialect=postgresql"),
-                                    ImportRun.of(from, to, "--margin=40000", "--no-columns"))) {
+                                    ImportRun.of(
+                                            from, to, "--margin=40000", "--no-columns", caps()))) {
                         assertThat(run.exitCode()).isEqualTo(1);
                         assertThat(run.out()).contains("4 sequences: 3 ", "1 failed");
                         assertThat(run.line("regions"))
@@ -196,12 +203,12 @@ final class PostgresShapesIT {
                             "CREATE SEQUENCE unrelated_seq START 40000",
                             "CREATE TABLE unrelated (id smallint PRIMARY KEY)");
 
-                    ImportRun run = ImportRun.of(from, to, "--margin=1000000");
+                    ImportRun run = ImportRun.of(from, to, "--margin=1000000", caps());
                     assertThat(run.line("sample_seq")).contains("failed", "public.sample.id");
                     assertThat(run.line("code_id_seq")).contains("failed", "to 999999");
                     assertThat(run.line("unrelated_seq")).endsWith("created");
 
-                    assertThat(ImportRun.of(from, to).exitCode()).isZero();
+                    assertThat(ImportRun.of(from, to, "--margin=0").exitCode()).isZero();
                     // The optimizer pooled-lo uses the 49 ids above a value.
                     assertThat(maximum(cluster, "sample_seq")).isEqualTo(Integer.MAX_VALUE - 49);
                 });
@@ -290,7 +297,7 @@ final class PostgresShapesIT {
                 assertThat(Sql.next(cluster, "east.orders")).isEqualTo(100);
                 assertThat(Sql.next(cluster, "west.orders")).isEqualTo(200);
             }
-            ImportRun nowhere = ImportRun.of(from, to + "nowhere", "--schema=east");
+            ImportRun nowhere = ImportRun.of(from, to + "nowhere", "--schema=east", "--margin=0");
             assertThat(nowhere.exitCode()).as(nowhere.out() + nowhere.err()).isNotZero();
             assertThat(nowhere.out() + nowhere.err()).contains("nowhere").doesNotContain("\tat ");
         }

@@ -36,7 +36,8 @@ import java.util.stream.Collectors;
  */
 abstract class ScriptComparison {
     private static final ReadOptions ALL =
-            new ReadOptions(new NameFilter(List.of(), List.of()), ReadOptions.COLUMN_NAMES, true);
+            new ReadOptions(
+                    new NameFilter(List.of(), List.of()), ReadOptions.COLUMN_NAMES, true, true);
     private static final Pattern CHOICE = Pattern.compile("\\{([^{}]*)}");
     private static final Pattern FUNCTION_THEN_SET =
             Pattern.compile("(?m)^CREATE FUNCTION .*\\$\\$\nSET search_path");

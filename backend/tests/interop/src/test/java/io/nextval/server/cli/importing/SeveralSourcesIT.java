@@ -56,21 +56,21 @@ final class SeveralSourcesIT {
         String second = withIds("orders", "3, 4, 7, 500");
         String third = withIds("orders", "5, 7");
         String other = database("CREATE SEQUENCE alone START WITH 8");
-        String[] more = {"--from", second, "--from", third, "--from", other, "--margin=10"};
+        String[] more = {"--from", second, "--from", third, "--from", other, "--margin=0"};
 
         ImportRun run = ImportRun.of(first, TO, more);
 
         assertThat(run.exitCode()).as(run.out() + run.err()).isZero();
         assertThat(run.line("orders_id_seq"))
                 .startsWith(
-                        "column PUBLIC.ORDERS.ID in 3 sources | orders_id_seq | 500 | | 511 | created")
+                        "column PUBLIC.ORDERS.ID in 3 sources | orders_id_seq | 500 | | 501 | created")
                 .contains("furthest in " + second, "2 ids are in more than one of", "(3, 7)");
         assertThat(run.err())
-                .contains("stop all old instances first", "Action is needed if the existing ids")
+                .contains("Action is needed if the existing ids")
                 .contains("orders_id_seq: 2 ids", first, third);
         assertThat(ImportRun.of(first, TO, more).out()).contains("2 sequences: 2 left alone");
-        assertThat(Sql.next(cluster, "orders_id_seq")).isEqualTo(511);
-        assertThat(Sql.next(cluster, "alone")).isEqualTo(18);
+        assertThat(Sql.next(cluster, "orders_id_seq")).isEqualTo(501);
+        assertThat(Sql.next(cluster, "alone")).isEqualTo(8);
     }
 
     @Test

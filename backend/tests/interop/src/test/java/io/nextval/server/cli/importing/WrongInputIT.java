@@ -101,7 +101,7 @@ final class WrongInputIT {
                     source,
                     "CREATE SEQUENCE near_the_end START WITH 9223372036854775000",
                     "CREATE SEQUENCE small");
-            ImportRun run = ImportRun.of("jdbc:h2:mem:wide", TO);
+            ImportRun run = ImportRun.of("jdbc:h2:mem:wide", TO, "--dry-run");
             assertThat(run.exitCode()).isEqualTo(1);
             assertThat(run.line("near_the_end"))
                     .endsWith(
