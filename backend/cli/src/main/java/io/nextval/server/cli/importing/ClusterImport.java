@@ -37,7 +37,7 @@ final class ClusterImport {
             if (options.dryRun()) {
                 return outcomes;
             }
-            outcomes.addAll(RecordCopy.copy(records, target, loads.values()));
+            outcomes.addAll(RecordCopy.copy(records, Lanes.of(target), loads.values()));
             if (records.keysDenied()) {
                 outcomes.add(
                         Outcome.remark(

@@ -137,7 +137,8 @@ public final class DumpLoader implements AutoCloseable {
         if (lost && !waiting.isEmpty()) {
             outcomes.add(Outcome.remark("keys and accounts", "", Outcome.Kind.NOT_TRIED, ""));
         } else if (!options.dryRun() && !lost) {
-            outcomes.addAll(RecordCopy.copy(records, first, waiting));
+            outcomes.addAll(
+                    RecordCopy.copy(records, new Lanes(List.copyOf(idle), threads), waiting));
         }
     }
 
