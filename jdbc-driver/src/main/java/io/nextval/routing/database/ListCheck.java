@@ -2,6 +2,7 @@ package io.nextval.routing.database;
 
 import static java.util.Objects.requireNonNull;
 
+import io.nextval.client.LogText;
 import io.nextval.client.Threads;
 import io.nextval.routing.database.LocalDraws.Column;
 import io.nextval.routing.text.Hints;
@@ -175,7 +176,10 @@ public final class ListCheck {
             }
         } catch (SQLException | RuntimeException e) {
             progress.readsCatalog = false;
-            LOG.info("cannot check whether the database draws from listed sequences itself: " + e);
+            LOG.info(
+                    LogText.oneLine(
+                            "cannot check whether the database draws from listed sequences itself: "
+                                    + e));
         }
     }
 
@@ -297,7 +301,7 @@ public final class ListCheck {
         String more = unseen.size() > shown ? " and " + (unseen.size() - shown) + " more" : "";
         String text = before + String.join(", ", unseen.subList(0, shown)) + more + after;
         warnings.add(text);
-        LOG.severe(text);
+        LOG.severe(LogText.oneLine(text));
     }
 
     /** Returns a chain of this connection's findings, followed by the database's warnings. */

@@ -1,5 +1,6 @@
 package io.nextval.routing.handler;
 
+import io.nextval.client.LogText;
 import io.nextval.routing.text.Route;
 import io.nextval.routing.url.RoutingUrl;
 
@@ -49,7 +50,7 @@ final class UsageWarnings {
                 && !logged.getAndSet(true)) {
             LOG.warning(
                     "EclipseLink takes ids from the database with \"%s\", so other databases can get the same ids. Unless that is intended, use the strategy SEQUENCE with a global sequence"
-                            .formatted(sql.replaceAll("\\p{Cntrl}", " ")));
+                            .formatted(LogText.oneLine(sql)));
         }
     }
 
