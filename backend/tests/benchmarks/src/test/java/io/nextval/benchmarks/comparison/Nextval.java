@@ -88,7 +88,7 @@ final class Nextval {
                         LAUNCHER,
                         "server",
                         "--id=" + node,
-                        "--data=" + Servers.directory(node),
+                        "--data=" + Servers.directory(node).toAbsolutePath(),
                         "--listen=" + address(clientPorts.get(index)),
                         "--http=" + address(httpPorts.get(index)),
                         "--postgres=" + address(postgresPorts.get(index)),
