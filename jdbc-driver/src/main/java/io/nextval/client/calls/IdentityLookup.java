@@ -106,7 +106,8 @@ public final class IdentityLookup {
         }
         Execute request =
                 new Execute(-1, null, name.schema(), Execute.IDENTIFY, List.of(name.name()));
-        return RetryingCall.ofRead(cluster, cluster.groupOf(name.slot()), request);
+        // Any node could answer, but only a call to the leader leaves a node without a quorum.
+        return new RetryingCall(cluster, cluster.groupOf(name.slot()), request);
     }
 
     private @Nullable SequenceIdentity answer(@Nullable RetryingCall call, Deadline deadline)

@@ -69,6 +69,7 @@ public final class Cluster {
     private final ReentrantLock learning = new ReentrantLock();
     private volatile @Nullable GroupRoute[] slots = new GroupRoute[WireLimits.SLOTS];
     private volatile List<Node> order = List.of();
+    private volatile @Nullable Node preferred;
     private volatile boolean closed;
     private volatile @Nullable String unreachable;
     private volatile @Nullable WrongSetting wrongSetting;
@@ -340,17 +341,29 @@ public final class Cluster {
     /**
      * Chooses the node for an attempt: the group's presumed leader, unless it is unresponsive.
      * Otherwise rotates through the group's voters, or through all nodes if there is no group. It
-     * prefers responsive nodes, then nodes other than {@code unreachable}, and in the first
+     * prefers responsive nodes, then nodes other than {@code unreachable}, then nodes that have not
+     * {@code failed} the call, then the {@linkplain #prefer preferred} node, and in the first
      * attempts connected nodes.
      */
-    Node pick(@Nullable GroupRoute group, int attempt, @Nullable Node unreachable) {
+    Node pick(
+            @Nullable GroupRoute group,
+            int attempt,
+            @Nullable Node unreachable,
+            List<Node> failed) {
         Node leader = group == null ? null : group.leader();
         if (leader != null && !leader.isSilent()) {
             return leader;
         }
         List<Node> candidates =
                 group == null || group.members().isEmpty() ? order : group.members();
+        Node served = group == null ? preferred : null;
+        if (served != null && served.openLink() == null) {
+            served = null;
+        }
         if (group == null && attempt == 0) {
+            if (served != null) {
+                return served;
+            }
             for (Node node : candidates) {
                 if (node.openLink() != null) {
                     return node;
@@ -363,8 +376,10 @@ public final class Cluster {
         for (int i = 0; i < candidates.size(); i++) {
             Node node = candidates.get((start + i) % candidates.size());
             int worth =
-                    (node.isSilent() ? 0 : 4)
-                            + (node == unreachable ? 0 : 2)
+                    (node.isSilent() ? 0 : 16)
+                            + (node == unreachable ? 0 : 8)
+                            + (failed.contains(node) ? 0 : 4)
+                            + (node == served && !failed.contains(node) ? 2 : 0)
                             + (attempt > 2 || node.openLink() == null ? 0 : 1);
             if (worth > most) {
                 most = worth;
@@ -372,6 +387,11 @@ public final class Cluster {
             }
         }
         return best;
+    }
+
+    /** Makes the requests that any node can serve begin with one that has answered a retry. */
+    void prefer(Node node) {
+        preferred = node;
     }
 
     /** Applies the leader hint of a NOT_LEADER redirect from {@code from}. */

@@ -18,6 +18,8 @@ import io.nextval.wire.Retry;
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Sends one frame, unchanged, to one node after another until a node gives a definite response.
@@ -37,8 +39,10 @@ import java.io.IOException;
  * so that the client leaves an unresponsive node even if every call times out early.
  *
  * <p>A request that any node can serve moves to another node after {@code answerTimeout}. That
- * timeout doubles with each move, so that a slow query can complete. If a node redirects such a
- * request to a group's leader, the call follows that group from then on.
+ * timeout doubles with each move, so that a slow query can complete. A node that is cut off from
+ * its peers answers pings but holds queries, so the call tries each node before it returns to one,
+ * and later calls begin with the node that has answered. If a node redirects such a request to a
+ * group's leader, the call follows that group from then on.
  *
  * <p>If the call cannot connect to its group's leader, or to any of its voters, it asks for a
  * {@link Detour} and keeps retrying until the node has a link.
@@ -94,11 +98,8 @@ public final class RetryingCall {
     /** The session of the request id in the frame; null if it has none. */
     private @Nullable ClientSession session;
 
-    /** Gets the first attempt of a request that any node can serve. */
-    private @Nullable Node preferred;
-
-    /** The group whose state is read by a request that any node can serve. */
-    private @Nullable GroupRoute read;
+    /** The nodes that have failed a request that any node can serve, in the current round. */
+    private List<Node> failed = List.of();
 
     /** Whether this is the probe of a {@link CircuitBreaker}, which no breaker stops. */
     private boolean probe;
@@ -178,20 +179,6 @@ public final class RetryingCall {
         return call;
     }
 
-    /**
-     * Creates a call that reads the state of a group. Any node can serve it, but the leader is the
-     * fastest, and gets the first attempt if it is connected.
-     */
-    public static RetryingCall ofRead(Cluster cluster, @Nullable GroupRoute read, Frame request) {
-        RetryingCall call = new RetryingCall(cluster, null, request);
-        call.read = read;
-        Node leader = read == null ? null : read.leader();
-        if (leader != null && leader.openLink() != null && !leader.isSilent()) {
-            call.preferred = leader;
-        }
-        return call;
-    }
-
     static RetryingCall ofProbe(Cluster cluster, @Nullable GroupRoute group, Frame request) {
         RetryingCall call = new RetryingCall(cluster, group, request);
         call.probe = true;
@@ -258,7 +245,7 @@ public final class RetryingCall {
             return attemptUntilDefinite(deadline, retries);
         } catch (ClientException e) {
             // The cause, such as a closed client or an open breaker, may apply to all calls.
-            cluster.retries(route()).releaseAll();
+            cluster.retries(group).releaseAll();
             throw e;
         }
     }
@@ -293,11 +280,13 @@ public final class RetryingCall {
                     lost(sent, lost);
                 } else if (isDefinite(reply)) {
                     cluster.answered(sent.link, reply);
-                    cluster.retries(route()).releaseAll();
+                    cluster.retries(group).releaseAll();
                     answeredBy = sent.link.peer();
                     refusedBeforeTheLog = sent.wasRefusedBeforeTheLog();
                     if (group != null && node != null) {
                         group.answeredBy(node);
+                    } else if (node != null && attempts > 1) {
+                        cluster.prefer(node);
                     }
                     return reply;
                 } else if (refused(reply, deadline)) {
@@ -316,7 +305,7 @@ public final class RetryingCall {
         return probe
                 || backoff.failures() <= FREE_RETRIES
                 || (refusal != null && !refusal.sqlState().equals(UNAVAILABLE))
-                || cluster.retries(route()).awaitTurn(deadline);
+                || cluster.retries(group).awaitTurn(deadline);
     }
 
     /**
@@ -418,18 +407,13 @@ public final class RetryingCall {
         return cluster.failFastAfterMillis() > 0 && !probe;
     }
 
-    /** Returns the group that the call needs; null if any node can serve it alone. */
-    private @Nullable GroupRoute route() {
-        return group != null ? group : read;
-    }
-
     private @Nullable String outage() {
-        return failsFast() ? cluster.outage(route()) : null;
+        return failsFast() ? cluster.outage(group) : null;
     }
 
     private void suspect() {
         if (failsFast()) {
-            cluster.suspect(route());
+            cluster.suspect(group);
         }
     }
 
@@ -452,8 +436,11 @@ public final class RetryingCall {
         if (attempts > 1 && (group == null || group.leader() == null) && !hasConnectedMember()) {
             cluster.discovery().refresh(null, deadline);
         }
-        Node to = preferred != null ? preferred : cluster.pick(group, attempts, unreachable);
-        preferred = null;
+        if (group == null && node != null) {
+            failed = failed.contains(node) ? new ArrayList<>() : new ArrayList<>(failed);
+            failed.add(node);
+        }
+        Node to = cluster.pick(group, attempts, unreachable, group == null ? failed : List.of());
         if (attempts > 0 && !probe && CallMetrics.OF_JVM != null) {
             CallMetrics.OF_JVM.retry();
         }
@@ -532,6 +519,10 @@ public final class RetryingCall {
             uncertain |= steppedDown || (guard != null && failure.sqlState().equals(UNAVAILABLE));
             refusal = failure;
             reason = node + ": " + failure.message();
+            if (group != null && isQuery() && failure.sqlState().equals(UNAVAILABLE)) {
+                // A former leader does not redirect a query that it has tried to serve itself.
+                cluster.discovery().refresh(node, deadline);
+            }
         } else if (reply instanceof Redirect redirect) {
             refusal = null;
             String named = redirect.leaderNodeId();
@@ -546,8 +537,7 @@ public final class RetryingCall {
             }
             Node at = node;
             // The node routes a query by its own slot map, which may be newer than this client's.
-            boolean query = request instanceof Execute execute && execute.ticket() == null;
-            if ((group == null || query) && redirect.reason() == RedirectReason.NOT_LEADER) {
+            if ((group == null || isQuery()) && redirect.reason() == RedirectReason.NOT_LEADER) {
                 group = cluster.group(redirect.group());
             }
             if (group != null && at != null) {
@@ -564,6 +554,10 @@ public final class RetryingCall {
             }
         }
         return steppedDown;
+    }
+
+    private boolean isQuery() {
+        return request instanceof Execute execute && execute.ticket() == null;
     }
 
     private void watch(Exchange sent, Deadline deadline) {
