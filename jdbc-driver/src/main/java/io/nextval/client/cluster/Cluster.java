@@ -1,5 +1,7 @@
 package io.nextval.client.cluster;
 
+import static java.util.Objects.requireNonNull;
+
 import io.nextval.client.ClientException;
 import io.nextval.client.ClientLimits;
 import io.nextval.client.Deadline;
@@ -22,7 +24,6 @@ import io.nextval.wire.NodeInfo;
 import io.nextval.wire.Program;
 import io.nextval.wire.Redirect;
 import io.nextval.wire.Retry;
-import io.nextval.wire.SlotRun;
 import io.nextval.wire.Topology;
 import io.nextval.wire.WireLimits;
 
@@ -63,11 +64,14 @@ public final class Cluster {
     private final ConcurrentHashMap<String, Node> nodes = new ConcurrentHashMap<>();
     private final ConcurrentHashMap<Integer, GroupRoute> groups = new ConcurrentHashMap<>();
     private final AtomicReference<@Nullable UUID> clusterId = new AtomicReference<>();
-    private final AtomicIntegerArray changes = new AtomicIntegerArray(WireLimits.SLOTS);
+
+    /** Null until {@link #changes} is first called, which a client without a reserve never does. */
+    private final AtomicReference<@Nullable AtomicIntegerArray> changes = new AtomicReference<>();
+
     private final AtomicInteger turn = new AtomicInteger();
     private final AheadThreads aheadThreads = new AheadThreads();
     private final ReentrantLock learning = new ReentrantLock();
-    private volatile @Nullable GroupRoute[] slots = new GroupRoute[WireLimits.SLOTS];
+    private volatile SlotMap slots = new SlotMap(List.of(), this::group);
     private volatile List<Node> order = List.of();
     private volatile @Nullable Node preferred;
     private volatile boolean closed;
@@ -325,7 +329,7 @@ public final class Cluster {
     }
 
     public @Nullable GroupRoute groupOf(int slot) {
-        return slot == Program.CATALOG_SLOT ? group(CATALOG_GROUP) : slots[slot];
+        return slot == Program.CATALOG_SLOT ? group(CATALOG_GROUP) : slots.ownerOf(slot);
     }
 
     /** Whether there is a link to one of these nodes other than {@code except}. */
@@ -480,14 +484,7 @@ public final class Cluster {
         } else {
             order = List.copyOf(nodes.values());
         }
-        @Nullable GroupRoute[] owners = new GroupRoute[WireLimits.SLOTS];
-        for (SlotRun run : topology.slots()) {
-            GroupRoute owner = group(run.group());
-            for (int slot = run.firstSlot(); slot <= run.lastSlot(); slot++) {
-                owners[slot] = owner;
-            }
-        }
-        slots = owners;
+        slots = new SlotMap(topology.slots(), this::group);
     }
 
     private void learnLeaders(Topology topology) {
@@ -503,14 +500,18 @@ public final class Cluster {
 
     /** Notes that this client may have moved, altered or dropped a sequence of the slot. */
     public void changed(int slot) {
-        if (slot != Program.CATALOG_SLOT) {
-            changes.incrementAndGet(slot);
+        AtomicIntegerArray counts = changes.get();
+        if (counts != null && slot != Program.CATALOG_SLOT) {
+            counts.incrementAndGet(slot);
         }
     }
 
-    /** Counts the calls of {@link #changed}. */
+    /** Returns a number that each later call of {@link #changed} for the slot raises. */
     public int changes(int slot) {
-        return changes.get(slot);
+        if (changes.get() == null) {
+            changes.compareAndSet(null, new AtomicIntegerArray(WireLimits.SLOTS));
+        }
+        return requireNonNull(changes.get()).get(slot);
     }
 
     /** Returns whether, since this time, another cluster has answered in place of this one. */

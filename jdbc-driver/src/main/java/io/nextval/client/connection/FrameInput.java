@@ -18,7 +18,11 @@ import java.util.Arrays;
  * nothing, so it can be repeated.
  */
 final class FrameInput {
-    private static final int BYTES_MIN = 16 * 1024;
+    /** The buffer begins small, because a node has a link for each user of its other ports. */
+    private static final int BYTES_MIN = 1024;
+
+    /** A buffer that reads have filled stays, up to this size. */
+    private static final int KEPT_BYTES_MAX = 16 * 1024;
 
     private final InputStream in;
     private ByteBuffer view = ByteBuffer.wrap(new byte[BYTES_MIN]);
@@ -37,11 +41,15 @@ final class FrameInput {
     /** Reads the available bytes. Waits for at least one, up to the socket's timeout. */
     void fill() throws IOException {
         byte[] bytes = view.array();
+        if (end == bytes.length && bytes.length < KEPT_BYTES_MAX) {
+            bytes = Arrays.copyOf(bytes, bytes.length * 2);
+            view = ByteBuffer.wrap(bytes);
+        }
         if (start == end) {
             start = 0;
             end = 0;
-            if (bytes.length > BYTES_MIN) {
-                view = ByteBuffer.wrap(new byte[BYTES_MIN]);
+            if (bytes.length > KEPT_BYTES_MAX) {
+                view = ByteBuffer.wrap(new byte[KEPT_BYTES_MAX]);
                 bytes = view.array();
             }
         } else if (end == bytes.length) {

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.Arrays;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -45,8 +46,8 @@ final class FrameOutput {
     private final AtomicInteger queued = new AtomicInteger();
     private final AtomicReference<byte @Nullable []> queuedPing = new AtomicReference<>();
 
-    /** Guarded by {@code writing}. Always less than a large write. */
-    private final byte[] buffer = new byte[LARGE_BYTES - 1];
+    /** Guarded by {@code writing}. It grows on demand, but stays below a large write. */
+    private byte[] buffer = new byte[0];
 
     /** Whether a large write is in progress. */
     private volatile boolean mayBlock;
@@ -137,9 +138,12 @@ final class FrameOutput {
             queued.decrementAndGet();
             if (link.isInFlight(next.exchange())) {
                 byte[] frame = next.frame();
-                if (length + frame.length > buffer.length) {
+                if (length + frame.length >= LARGE_BYTES) {
                     writeGuarded(buffer, length);
                     length = 0;
+                }
+                if (length + frame.length > buffer.length) {
+                    buffer = Arrays.copyOf(buffer, Math.min(2 * (length + frame.length), LARGE_BYTES));
                 }
                 System.arraycopy(frame, 0, buffer, length, frame.length);
                 length += frame.length;

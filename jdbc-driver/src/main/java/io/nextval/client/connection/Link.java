@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 
@@ -56,7 +55,6 @@ import java.util.function.Predicate;
  * reconnect and a retry, but loses no number.
  */
 public final class Link {
-    private static final int MASK = ClientLimits.EXCHANGES_MAX - 1;
     private static final int PING_ID = Integer.MAX_VALUE;
     private static final long CHECK_NANOS_PER_REQUEST = 1_000_000;
 
@@ -72,8 +70,7 @@ public final class Link {
 
     private final AtomicBoolean reading = new AtomicBoolean();
     private final AtomicBoolean retired = new AtomicBoolean();
-    private final AtomicReferenceArray<@Nullable Exchange> table =
-            new AtomicReferenceArray<>(ClientLimits.EXCHANGES_MAX);
+    private final ExchangeTable table = new ExchangeTable();
     private final AtomicInteger inFlight = new AtomicInteger();
     private final AtomicInteger lastId = new AtomicInteger();
     private final AtomicReference<@Nullable IOException> closedBy = new AtomicReference<>();
@@ -254,7 +251,7 @@ public final class Link {
     }
 
     boolean isInFlight(Exchange exchange) {
-        return table.get(exchange.requestId & MASK) == exchange;
+        return table.get(exchange.requestId) == exchange;
     }
 
     /** Returns when the exchange has ended, or around {@code untilNanos}. */
@@ -330,7 +327,7 @@ public final class Link {
      * or is about to end.
      */
     public boolean abandon(Exchange exchange) {
-        boolean taken = release(exchange.requestId & MASK, exchange);
+        boolean taken = release(exchange);
         if (taken) {
             handOn(exchange);
         }
@@ -348,13 +345,13 @@ public final class Link {
             cause.addSuppressed(e);
         }
         Checkpoints.LINKS.remove(this);
-        for (int i = 0; i < ClientLimits.EXCHANGES_MAX; i++) {
-            Exchange exchange = table.get(i);
-            if (exchange != null && release(i, exchange)) {
-                exchange.lose(cause);
-                LockSupport.unpark(exchange.waiter);
-            }
-        }
+        table.forEach(
+                exchange -> {
+                    if (release(exchange)) {
+                        exchange.lose(cause);
+                        LockSupport.unpark(exchange.waiter);
+                    }
+                });
     }
 
     /**
@@ -422,11 +419,8 @@ public final class Link {
             if (envelope.frame() instanceof Goodbye goodbye) {
                 throw new IOException("the server closed the connection: " + goodbye.reason());
             }
-            int slot = envelope.requestId() & MASK;
-            Exchange exchange = table.get(slot);
-            if (exchange != null
-                    && exchange.requestId == envelope.requestId()
-                    && release(slot, exchange)) {
+            Exchange exchange = table.get(envelope.requestId());
+            if (exchange != null && release(exchange)) {
                 end(exchange, envelope.frame(), wakes);
             }
         }
@@ -449,16 +443,9 @@ public final class Link {
         }
         int newest = lastId.get() & Integer.MAX_VALUE;
         // Counted after the id was read, so it includes every exchange up to that id.
-        int unseen = inFlight.get();
-        for (int i = 0; i < ClientLimits.EXCHANGES_MAX && unseen > 0; i++) {
-            Exchange exchange = table.get((newest - i) & MASK);
-            if (exchange == null) {
-                continue;
-            } else if (exchange != own && !exchange.away) {
-                LockSupport.unpark(exchange.waiter);
-                return;
-            }
-            unseen -= exchange.requestId - newest > 0 ? 0 : 1;
+        Exchange next = table.find(newest, inFlight.get(), each -> each != own && !each.away);
+        if (next != null) {
+            LockSupport.unpark(next.waiter);
         }
     }
 
@@ -470,7 +457,7 @@ public final class Link {
                 continue;
             }
             exchange.requestId = id;
-            if (table.compareAndSet(id & MASK, null, exchange)) {
+            if (table.add(exchange, inFlight.get())) {
                 return true;
             }
         }
@@ -480,8 +467,8 @@ public final class Link {
         return false;
     }
 
-    private boolean release(int slot, Exchange exchange) {
-        if (table.compareAndSet(slot, exchange, null)) {
+    private boolean release(Exchange exchange) {
+        if (table.remove(exchange)) {
             inFlight.decrementAndGet();
             closeIfUnused();
             return true;
