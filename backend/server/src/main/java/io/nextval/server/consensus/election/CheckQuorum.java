@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
@@ -23,6 +24,11 @@ import java.util.stream.Collectors;
  * Makes a leader step down when it has not heard from a quorum for two seconds. The other voters
  * elect a new leader at that time, and clients of this node must be redirected. Ratis does the same
  * only after three to six seconds. Runs on the event loop of the Raft port.
+ *
+ * <p><b>A new leader</b> counts the two seconds from its first request, and not from its election.
+ * Ratis changes the role first and then prepares the term, which takes seconds if the code is cold
+ * and the node lacks processor time. A voter that has not been asked is not silent. An established
+ * leader is unaffected, because every reply is later than the first request.
  */
 public final class CheckQuorum {
     private static final Logger LOG = LoggerFactory.getLogger(CheckQuorum.class);
@@ -40,6 +46,11 @@ public final class CheckQuorum {
     /** When all followers of a group were last known to respond. */
     private final Map<RaftGroupId, Long> allHeardNanos = new HashMap<>();
 
+    /** The first request of the latest term in which this node has led each group. */
+    private final Map<RaftGroupId, FirstRequest> firstRequests = new ConcurrentHashMap<>();
+
+    private record FirstRequest(long term, long nanos) {}
+
     public CheckQuorum(RaftServer server, StepDown stepDown) {
         this.server = server;
         this.stepDown = stepDown;
@@ -47,6 +58,14 @@ public final class CheckQuorum {
 
     public void opened(RaftGroupId group) {
         groups.put(group, 0);
+    }
+
+    /** Records that the leader of this term has tried to reach a follower. Thread-safe. */
+    public void asked(RaftGroupId group, long term) {
+        firstRequests.merge(
+                group,
+                new FirstRequest(term, System.nanoTime()),
+                (known, next) -> known.term() >= next.term() ? known : next);
     }
 
     public void tick() {
@@ -72,7 +91,7 @@ public final class CheckQuorum {
         }
         try {
             RaftServer.Division member = server.getDivision(group);
-            if (!member.getInfo().isLeader()) {
+            if (!member.getInfo().isLeader() || !hasWaitedForReplies(member, now)) {
                 return false;
             }
             RoleInfoProto role = member.getInfo().getRoleInfoProto();
@@ -93,11 +112,18 @@ public final class CheckQuorum {
                                             v.getId().equals(member.getId())
                                                     || heard.contains(v.getId().toString()))
                             .count();
-            return role.getRoleElapsedTimeMs() >= SILENCE_MILLIS && responding * 2 <= voters.size();
+            return responding * 2 <= voters.size();
         } catch (IOException e) {
             LOG.debug("{}: the group is closing", group, e);
             return false;
         }
+    }
+
+    private boolean hasWaitedForReplies(RaftServer.Division leader, long nowNanos) {
+        FirstRequest first = firstRequests.get(leader.getMemberId().getGroupId());
+        return first != null
+                && first.term() == leader.getInfo().getCurrentTerm()
+                && TimeUnit.NANOSECONDS.toMillis(nowNanos - first.nanos()) >= SILENCE_MILLIS;
     }
 
     private static String id(ServerRpcProto follower) {

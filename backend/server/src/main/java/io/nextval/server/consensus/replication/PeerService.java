@@ -323,6 +323,10 @@ final class PeerService implements RaftServerRpc {
                 .toList();
     }
 
+    CheckQuorum quorums() {
+        return leads;
+    }
+
     StalledCommits commits() {
         return commits;
     }

@@ -1,6 +1,7 @@
 package io.nextval.server.consensus.replication;
 
 import io.nextval.server.consensus.disk.DiskWatch;
+import io.nextval.server.consensus.election.CheckQuorum;
 import io.nextval.server.consensus.election.Divergence;
 import io.nextval.server.consensus.transport.PeerCall;
 import io.nextval.server.consensus.transport.PeerConnection;
@@ -103,6 +104,8 @@ final class PipelinedAppender extends LogAppenderBase {
 
     private final StalledLogs logs;
     private final OutgoingSnapshots snapshots;
+    private final CheckQuorum quorums;
+    private final long term;
 
     private final long timeoutMillis;
     private final AtomicLong callIds = new AtomicLong();
@@ -133,12 +136,10 @@ final class PipelinedAppender extends LogAppenderBase {
         this.connection = service.connection(follower.getPeer());
         this.timeoutMillis = service.timeoutMillis();
         this.logs = service.logs();
+        this.quorums = service.quorums();
+        this.term = server.getInfo().getCurrentTerm();
         logs.followers(server.getMemberId().getGroupId()).put(follower.getId(), follower);
-        service.witness()
-                .leads(
-                        server.getMemberId().getGroupId(),
-                        server.getInfo().getCurrentTerm(),
-                        server.getId());
+        service.witness().leads(server.getMemberId().getGroupId(), term, server.getId());
         this.snapshots = new OutgoingSnapshots(this, service.commits(), this::raiseMatchIndex);
     }
 
@@ -361,12 +362,15 @@ final class PipelinedAppender extends LogAppenderBase {
      */
     @Override
     public void run() throws InterruptedException {
-        while (isRunning()) {
+        for (boolean first = true; isRunning(); first = false) {
             try {
                 resetIfUnresponsive();
                 sendWhatIsDue();
             } catch (IOException | RuntimeException | Error e) {
                 logFailure("entries", e);
+            }
+            if (first) {
+                quorums.asked(getServer().getMemberId().getGroupId(), term);
             }
 
             long wait = Math.min(getHeartbeatWaitTimeMs(), waitMillis());

@@ -4,6 +4,8 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftGroupMemberId;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.FileInfo;
@@ -30,6 +32,7 @@ public final class EntryCount extends BaseStateMachine {
     private volatile Runnable afterReload = () -> {};
     private volatile Runnable beforeAppend = () -> {};
     private volatile Runnable beforeSnapshotLookup = () -> {};
+    private volatile Runnable leaderChanged = () -> {};
 
     EntryCount() {
         this(CompletableFuture.completedFuture(null));
@@ -38,6 +41,17 @@ public final class EntryCount extends BaseStateMachine {
     /** Creates a state machine whose log completes no fsync until {@code disk} completes. */
     public EntryCount(CompletableFuture<Void> disk) {
         this.disk = disk;
+    }
+
+    /** Sets what happens when a leader is known. A new leader runs it before it sends anything. */
+    EntryCount onLeaderChange(Runnable action) {
+        leaderChanged = action;
+        return this;
+    }
+
+    @Override
+    public void notifyLeaderChanged(RaftGroupMemberId member, RaftPeerId leader) {
+        leaderChanged.run();
     }
 
     @Override

@@ -60,6 +60,14 @@ public final class LiveLeader implements Closeable {
      * @param n2 the loopback port of a follower; likewise {@code n3}
      */
     public LiveLeader(Path directory, int timeoutMillis, int n2, int n3) throws IOException {
+        this(directory, timeoutMillis, n2, n3, () -> {});
+    }
+
+    /**
+     * @param elected runs when the node has become the leader, but has sent nothing yet
+     */
+    public LiveLeader(Path directory, int timeoutMillis, int n2, int n3, Runnable elected)
+            throws IOException {
         Parameters parameters = PeerRpcType.parameters(ServerTls.OFF, port);
         parameters.put(WatchedRpcType.APPENDERS, appenders, Map.class);
         List<RaftPeer> peers =
@@ -71,7 +79,7 @@ public final class LiveLeader implements Closeable {
                         .setProperties(properties(directory, timeoutMillis))
                         .setParameters(parameters)
                         .setOption(RaftStorage.StartupOption.FORMAT)
-                        .setStateMachineRegistry(id -> new EntryCount())
+                        .setStateMachineRegistry(id -> new EntryCount().onLeaderChange(elected))
                         .build();
         server.start();
         division = server.getDivision(group);
