@@ -23,6 +23,13 @@ public final class ClientLimits {
     /** Longest such statement, including the names. */
     public static final int CACHED_BOUND_CHARS_MAX = 256;
 
+    /**
+     * Bytes of each of these two kinds of plans, for all clients of a node's gateway together. It
+     * holds at least the plans for draws that one client may cache.
+     */
+    public static final long GATEWAY_PROGRAM_BYTES_MAX =
+            Math.max(10 << 20, Runtime.getRuntime().maxMemory() / 64);
+
     /** Sequence handles that a client keeps even if no plan or statement uses them. */
     public static final int SEQUENCES_MAX = 100_000;
 

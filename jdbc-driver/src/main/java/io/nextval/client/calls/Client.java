@@ -56,7 +56,7 @@ public final class Client {
     private static final long OLDER_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private final Cluster cluster;
-    private final ProgramCache programs = new ProgramCache();
+    private final ProgramCache programs;
     private final SequenceHandles sequences;
     private final IdentityLookup identities;
     private final CallWindow queries = new CallWindow(ClientLimits.READS_MAX);
@@ -72,6 +72,7 @@ public final class Client {
 
     Client(ClientSettings settings, Resolver resolver, long connectingPatienceNanos) {
         this.cluster = new Cluster(settings, resolver, connectingPatienceNanos);
+        this.programs = new ProgramCache(settings.gateway());
         this.sequences = new SequenceHandles(cluster);
         this.identities = new IdentityLookup(cluster);
     }
@@ -375,6 +376,7 @@ public final class Client {
 
     void close() {
         cluster.close();
+        programs.close();
     }
 
     private Frame once(WriteRequest request, Deadline deadline) throws ClientException {

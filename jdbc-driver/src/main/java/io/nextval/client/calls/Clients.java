@@ -54,6 +54,12 @@ public final class Clients {
         }
     }
 
+    /** Limits the number of clients. It is called under this class's lock, and must not block. */
+    public interface Quota {
+        /** Counts a new client, or refuses it. Returns what to run when that client is closed. */
+        Runnable take() throws ClientException;
+    }
+
     private Clients() {}
 
     /**
@@ -62,11 +68,21 @@ public final class Clients {
      * @throws ClientException 08001 or 08P01 with a reason for each host, or 28xxx
      */
     public static Lease lease(ClientSettings settings, long timeoutNanos) throws ClientException {
+        return lease(settings, timeoutNanos, () -> () -> {});
+    }
+
+    /** As {@link #lease(ClientSettings, long)}, but a new client must fit into the quota. */
+    public static Lease lease(ClientSettings settings, long timeoutNanos, Quota quota)
+            throws ClientException {
         Key key = key(settings);
         SharedClient shared;
         LOCK.lock();
         try {
-            shared = SHARED.computeIfAbsent(key, k -> new SharedClient(settings));
+            shared = SHARED.get(key);
+            if (shared == null) {
+                shared = new SharedClient(settings, quota.take());
+                SHARED.put(key, shared);
+            }
             shared.leases++;
             shared.cancelLinger();
             unloading = false;
@@ -165,7 +181,9 @@ public final class Clients {
                 return;
             }
             shared.cancelLinger();
-            SHARED.remove(key, shared);
+            if (SHARED.remove(key, shared)) {
+                shared.leaveQuota.run();
+            }
         } finally {
             LOCK.unlock();
         }

@@ -6,13 +6,13 @@ import io.nextval.wire.program.ProgramKind;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.ArrayDeque;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.ToLongFunction;
 
 /**
  * A cache of compiled plans, keyed by schema, text and the sequence names bound to parameters. It
@@ -22,6 +22,9 @@ import java.util.concurrent.locks.ReentrantLock;
  * <p>A statement such as {@code SELECT nextval(?)} or {@code SELECT nextval('s')} has a plan for
  * each sequence. Those plans have their own, larger queue, so texts that are used only once do not
  * evict them. A draw from a reserve needs its plan during an outage.
+ *
+ * <p>The clients of a node's gateway, one for each user, share their queues. So their number does
+ * not multiply the limits. Each still finds only its own plans.
  */
 final class ProgramCache {
     /** The kinds of statements whose texts may hold a password. */
@@ -30,23 +33,76 @@ final class ProgramCache {
     private record Key(String schema, String sql, List<NameArgument> names) {}
 
     private static final class Entry {
+        final Map<Key, Entry> cache;
         final Key key;
         volatile PreparedProgram program;
         volatile boolean used;
 
-        Entry(Key key, PreparedProgram program) {
+        Entry(Map<Key, Entry> cache, Key key, PreparedProgram program) {
+            this.cache = cache;
             this.key = key;
             this.program = program;
         }
     }
 
+    /** Entries in the order of their eviction. */
+    private static final class Queue {
+        private final Set<Entry> entries = new LinkedHashSet<>();
+        private final long capacity;
+        private final ToLongFunction<Entry> weight;
+        private long total;
+
+        Queue(long capacity, ToLongFunction<Entry> weight) {
+            this.capacity = capacity;
+            this.weight = weight;
+        }
+
+        /** Evicts the oldest entries if the queue is full. One that was used gets a second chance. */
+        void add(Entry entry) {
+            total += weight.applyAsLong(entry);
+            for (int chances = entries.size(); total > capacity; chances--) {
+                Entry oldest = entries.iterator().next();
+                if (oldest.used && chances > 0) {
+                    oldest.used = false;
+                    entries.remove(oldest);
+                    entries.add(oldest);
+                } else {
+                    remove(oldest);
+                }
+            }
+            entries.add(entry);
+        }
+
+        void remove(Entry entry) {
+            if (entries.remove(entry)) {
+                total -= weight.applyAsLong(entry);
+                entry.cache.remove(entry.key);
+            }
+        }
+    }
+
+    /** The lock guards both queues, and changes of the caches that use them. */
+    private record Queues(ReentrantLock lock, Queue texts, Queue boundNames) {}
+
+    private static final Queues OF_GATEWAY =
+            new Queues(
+                    new ReentrantLock(),
+                    new Queue(ClientLimits.GATEWAY_PROGRAM_BYTES_MAX, ProgramCache::bytes),
+                    new Queue(ClientLimits.GATEWAY_PROGRAM_BYTES_MAX, ProgramCache::bytes));
+
     private final Map<Key, Entry> entries = new ConcurrentHashMap<>();
+    private final Queues queues;
+    private boolean closed;
 
-    /** Guards the queues, and changes of {@link #entries}. */
-    private final ReentrantLock lock = new ReentrantLock();
-
-    private final Queue<Entry> texts = new ArrayDeque<>();
-    private final Queue<Entry> boundNames = new ArrayDeque<>();
+    ProgramCache(boolean gateway) {
+        queues =
+                gateway
+                        ? OF_GATEWAY
+                        : new Queues(
+                                new ReentrantLock(),
+                                new Queue(ClientLimits.CACHED_PROGRAMS_MAX, entry -> 1),
+                                new Queue(ClientLimits.CACHED_BOUND_PROGRAMS_MAX, entry -> 1));
+    }
 
     @Nullable PreparedProgram get(String schema, String sql, List<NameArgument> names) {
         Entry entry = entries.get(new Key(schema, sql, names));
@@ -66,19 +122,40 @@ final class ProgramCache {
                 || mayMeanAnother(program)) {
             return;
         }
-        Entry entry = new Entry(new Key(program.schema(), program.sql(), program.names()), program);
-        lock.lock();
+        Key key = new Key(program.schema(), program.sql(), program.names());
+        Entry entry = new Entry(entries, key, program);
+        queues.lock().lock();
         try {
-            Entry known = entries.putIfAbsent(entry.key, entry);
+            if (closed) {
+                return;
+            }
+            Entry known = entries.putIfAbsent(key, entry);
             if (known != null) {
                 known.program = program;
             } else if (isOfOneSequence(program) && chars <= ClientLimits.CACHED_BOUND_CHARS_MAX) {
-                enqueue(entry, boundNames, ClientLimits.CACHED_BOUND_PROGRAMS_MAX);
+                queues.boundNames().add(entry);
             } else {
-                enqueue(entry, texts, ClientLimits.CACHED_PROGRAMS_MAX);
+                queues.texts().add(entry);
             }
         } finally {
-            lock.unlock();
+            queues.lock().unlock();
+        }
+    }
+
+    /** Leaves the shared queues, in which a plan would keep its whole client reachable. */
+    void close() {
+        if (!queues.equals(OF_GATEWAY)) {
+            return;
+        }
+        queues.lock().lock();
+        try {
+            closed = true;
+            for (Entry entry : entries.values()) {
+                queues.texts().remove(entry);
+                queues.boundNames().remove(entry);
+            }
+        } finally {
+            queues.lock().unlock();
         }
     }
 
@@ -86,18 +163,9 @@ final class ProgramCache {
         return !program.names().isEmpty() || program.shape() == PreparedProgram.Shape.ONE_VALUE;
     }
 
-    /** Evicts the oldest entry if the queue is full. One that was used gets a second chance. */
-    private void enqueue(Entry entry, Queue<Entry> queue, int capacity) {
-        for (int chances = capacity; queue.size() >= capacity; chances--) {
-            Entry oldest = queue.remove();
-            if (oldest.used && chances > 0) {
-                oldest.used = false;
-                queue.add(oldest);
-            } else {
-                entries.remove(oldest.key);
-            }
-        }
-        queue.add(entry);
+    /** An estimate; a short plan takes about a kilobyte. */
+    private static long bytes(Entry entry) {
+        return 1_000 + 4 * chars(entry.program);
     }
 
     int size() {

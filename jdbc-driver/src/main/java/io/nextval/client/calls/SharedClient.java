@@ -27,6 +27,8 @@ final class SharedClient {
     /** The timer that closes the client after its last lease. */
     @Nullable Future<?> linger;
 
+    final Runnable leaveQuota;
+
     private final ClientSettings settings;
     private final FairLock opening = new FairLock();
     private volatile @Nullable Client client;
@@ -42,7 +44,8 @@ final class SharedClient {
     /** Set while the attempts to connect have been failing for {@code failFastAfter}. */
     private volatile @Nullable String outage;
 
-    SharedClient(ClientSettings settings) {
+    SharedClient(ClientSettings settings, Runnable leaveQuota) {
+        this.leaveQuota = leaveQuota;
         this.settings = settings;
     }
 

@@ -18,7 +18,7 @@ import java.util.List;
 /** Plans are cached by schema, text and names, unless they are unused or their text is too long. */
 @Timeout(30)
 class ProgramCacheTest {
-    private final ProgramCache cache = new ProgramCache();
+    private final ProgramCache cache = new ProgramCache(false);
 
     private static PreparedProgram program(String schema, String sql) {
         return program(schema, sql, List.of());
@@ -89,6 +89,29 @@ class ProgramCacheTest {
         }
         cache.put(program("s", "select nextval(?)", List.of(new NameArgument(1, "one more"))));
         assertThat(cache.size()).isEqualTo(sequences + ClientLimits.CACHED_PROGRAMS_MAX);
+    }
+
+    @Test
+    void theClientsOfAGatewayShareOneLimitButNoPlan() {
+        ProgramCache busy = new ProgramCache(true);
+        ProgramCache quiet = new ProgramCache(true);
+        quiet.put(program("s", "select 'in use'"));
+        quiet.put(program("s", "select 'used once'"));
+        assertThat(busy.get("s", "select 'in use'", List.of())).isNull();
+
+        String text = "x".repeat(ClientLimits.CACHED_SQL_CHARS_MAX);
+        long count = ClientLimits.GATEWAY_PROGRAM_BYTES_MAX / text.length();
+        for (long i = 0; i < count; i++) {
+            busy.put(program("s" + i, text));
+            assertThat(quiet.get("s", "select 'in use'", List.of())).isNotNull();
+        }
+
+        assertThat(quiet.get("s", "select 'used once'", List.of())).isNull();
+        assertThat(busy.size()).isBetween(1, (int) count / 2);
+        busy.close();
+        quiet.close();
+        busy.put(program("s", "select 'too late'"));
+        assertThat(busy.size() + quiet.size()).isZero();
     }
 
     @ParameterizedTest

@@ -12,6 +12,9 @@ package io.nextval.server.config;
  *   15 %  copies of what changes while a snapshot is saved, and the garbage collector
  * </pre>
  *
+ * <p>The users of the gateway may take another 15 %. That overcommits the three transient shares,
+ * which are rarely full at the same time.
+ *
  * <p>The first two reach the replicated state only through the log, so this plan can change between
  * versions.
  *
@@ -31,6 +34,14 @@ public record HeapPlan(long heapBytes) {
 
     /** A connection may buffer a frame of 64 KiB outside the heap, where the JVM allows as much. */
     private static final long BYTES_PER_CONNECTION = 96 << 10;
+
+    /** A gateway's client without its links. */
+    private static final long BYTES_PER_GATEWAY_USER = 12 << 10;
+
+    /** Both ends of a link from a gateway to a node. */
+    private static final long BYTES_PER_LINK = 12 << 10;
+
+    private static final long BYTES_PER_TLS_LINK = 32 << 10;
 
     /** Enough for a few of the longest statements. */
     private static final long STATEMENT_BYTES_MIN = 8 << 20;
@@ -88,6 +99,16 @@ public record HeapPlan(long heapBytes) {
     /** The limit on the connections that the client port forwards: a quarter of all. */
     public int forwardedConnections() {
         return (int) Math.min(connections() / 4, ServerLimits.FORWARDED_CONNECTIONS.value());
+    }
+
+    /**
+     * The limit on the users that the PostgreSQL and HTTP ports serve at a time. A user may have a
+     * link to each node, and all gateways together leave a quarter of a client port's connections
+     * free.
+     */
+    public int gatewayUsers(int nodes, boolean tls) {
+        long bytes = BYTES_PER_GATEWAY_USER + nodes * (tls ? BYTES_PER_TLS_LINK : BYTES_PER_LINK);
+        return (int) Math.min(percent(15, USUAL_GROUPS) / bytes, connections() * 3 / 4 / nodes);
     }
 
     private static long within(long least, long bytes, ServerLimits most) {

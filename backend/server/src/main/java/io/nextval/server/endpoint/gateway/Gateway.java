@@ -15,9 +15,12 @@ import io.nextval.jdbc.connection.ConnectionSettings;
 import io.nextval.jdbc.connection.NextvalConnection;
 import io.nextval.jdbc.metadata.NextvalDatabaseMetaData;
 import io.nextval.jdbc.values.Errors;
+import io.nextval.server.config.HeapPlan;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.ServerLimits;
+import io.nextval.server.security.auth.SessionUser;
 import io.nextval.server.security.tls.ServerTls;
+import io.nextval.server.state.view.UserInfo;
 import io.nextval.sql.error.SqlState;
 import io.nextval.wire.Retry;
 
@@ -33,10 +36,15 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
+import java.util.function.LongFunction;
 
 /**
  * Opens connections to this node's own cluster on behalf of {@link GatewayUser}s, and runs blocking
  * work on a thread pool. One per node; thread-safe.
+ *
+ * <p>Each user has a client of its own, which takes memory here and a connection on each node that
+ * it calls. {@link HeapPlan#gatewayUsers} limits them. Superusers are never refused.
  */
 public final class Gateway implements AutoCloseable {
     private static final int CONNECT_MILLIS = 2_000;
@@ -45,6 +53,9 @@ public final class Gateway implements AutoCloseable {
 
     private final Endpoint own;
     private final TlsSettings tls;
+    private final UserQuota users = new UserQuota();
+    private volatile IntSupplier nodes = () -> 1;
+    private volatile LongFunction<@Nullable UserInfo> catalog = id -> null;
     private final ThreadPoolExecutor threads =
             new ThreadPoolExecutor(
                     ServerLimits.GATEWAY_CALLS.asInt(),
@@ -78,6 +89,12 @@ public final class Gateway implements AutoCloseable {
         this.tls = tls.toCluster();
         threads.allowCoreThreadTimeOut(true);
         retries.allowCoreThreadTimeOut(true);
+    }
+
+    /** Supplies the cluster's number of nodes, and its users by id. Neither may block. */
+    public void join(IntSupplier nodes, LongFunction<@Nullable UserInfo> catalog) {
+        this.nodes = nodes;
+        this.catalog = catalog;
     }
 
     /**
@@ -136,7 +153,7 @@ public final class Gateway implements AutoCloseable {
      *
      * @param application the client's application name; may be empty
      * @param statementMillis how long a statement is retried, on any node, before it fails
-     * @throws SQLException as the driver does
+     * @throws SQLException as the driver does, or 53300 if the gateway has too many users
      */
     public NextvalConnection open(GatewayUser gatewayUser, String application, long statementMillis)
             throws SQLException {
@@ -146,7 +163,8 @@ public final class Gateway implements AutoCloseable {
             Clients.Lease lease =
                     Clients.lease(
                             settings(gatewayUser, application),
-                            TimeUnit.MILLISECONDS.toNanos(statementMillis));
+                            TimeUnit.MILLISECONDS.toNanos(statementMillis),
+                            () -> admit(gatewayUser.user()));
             return new NextvalConnection(
                     new ConnectionSettings(
                             "jdbc:nextval://" + own,
@@ -163,6 +181,16 @@ public final class Gateway implements AutoCloseable {
         } catch (ClientException e) {
             throw Errors.of(e);
         }
+    }
+
+    private Runnable admit(SessionUser user) throws ClientException {
+        UserInfo known = catalog.apply(user.userId());
+        boolean encrypted = tls.mode() != TlsSettings.Mode.DISABLE;
+        return users.take(
+                user.userId(),
+                known != null && known.superuser()
+                        ? Integer.MAX_VALUE
+                        : HeapPlan.OF_JVM.gatewayUsers(Math.max(1, nodes.getAsInt()), encrypted));
     }
 
     /**

@@ -119,6 +119,20 @@ class SizingDocTest {
     }
 
     @Test
+    void documentedUserLimitsMatchTheHeapPlan() throws IOException {
+        assertTable(
+                "users",
+                "| heap | one node | three nodes | five nodes |",
+                byHeap(
+                        plan ->
+                                String.join(
+                                        " | ",
+                                        about(plan.gatewayUsers(1, true)),
+                                        about(plan.gatewayUsers(3, true)),
+                                        about(plan.gatewayUsers(5, true)))));
+    }
+
+    @Test
     void theShippedOptionsChooseTheHeapAsDocumented() throws Exception {
         assertThat(heapMib("-XX:MaxRAM=1g")).isEqualTo(512);
         assertThat(heapMib("-XX:MaxRAM=64g")).isEqualTo(2_048);
