@@ -57,7 +57,9 @@ final class ProgramCache {
             this.weight = weight;
         }
 
-        /** Evicts the oldest entries if the queue is full. One that was used gets a second chance. */
+        /**
+         * Evicts the oldest entries if the queue is full. One that was used gets a second chance.
+         */
         void add(Entry entry) {
             total += weight.applyAsLong(entry);
             for (int chances = entries.size(); total > capacity; chances--) {

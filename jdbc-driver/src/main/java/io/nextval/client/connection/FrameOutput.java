@@ -143,7 +143,9 @@ final class FrameOutput {
                     length = 0;
                 }
                 if (length + frame.length > buffer.length) {
-                    buffer = Arrays.copyOf(buffer, Math.min(2 * (length + frame.length), LARGE_BYTES));
+                    buffer =
+                            Arrays.copyOf(
+                                    buffer, Math.min(2 * (length + frame.length), LARGE_BYTES));
                 }
                 System.arraycopy(frame, 0, buffer, length, frame.length);
                 length += frame.length;

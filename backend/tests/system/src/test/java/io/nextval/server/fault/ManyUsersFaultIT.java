@@ -107,11 +107,15 @@ class ManyUsersFaultIT {
     private static int drawOverHttp(NodeProcess node, String user)
             throws IOException, InterruptedException {
         byte[] login = (user + ":secret").getBytes(StandardCharsets.UTF_8);
-        URI uri = URI.create("http://127.0.0.1:" + node.address().httpPort() + "/v1/sequences/s/next");
+        URI uri =
+                URI.create(
+                        "http://127.0.0.1:" + node.address().httpPort() + "/v1/sequences/s/next");
         return HttpClient.newHttpClient()
                 .send(
                         HttpRequest.newBuilder(uri)
-                                .header("Authorization", "Basic " + Base64.getEncoder().encodeToString(login))
+                                .header(
+                                        "Authorization",
+                                        "Basic " + Base64.getEncoder().encodeToString(login))
                                 .POST(HttpRequest.BodyPublishers.noBody())
                                 .build(),
                         HttpResponse.BodyHandlers.discarding())
