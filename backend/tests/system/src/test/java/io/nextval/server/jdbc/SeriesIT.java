@@ -306,6 +306,20 @@ class SeriesIT {
     }
 
     @Test
+    void aBareNumberOfASequenceWithPeriodsNeedsItsDate() throws SQLException {
+        run("CREATE SEQUENCE s PER YEAR TIME ZONE 'utc' WITH ACCOUNTS");
+        assertThat(run("SELECT nextval('s', on_date => '1999-12-31')")).isEqualTo("1");
+        assertThat(run("SELECT nextval('s')")).isEqualTo("1");
+
+        for (String call : List.of("void('s', 1, 'typo')", "settle('s', 1)", "forget('s', 1)")) {
+            assertThat(error("SELECT " + call)).startsWith("22023").contains("requires on_date");
+        }
+
+        assertThat(run("SELECT void('s', 1, 'typo', on_date => '1999-12-31')")).isEqualTo("1");
+        assertThat(run("SELECT settled('s')")).isEqualTo("null");
+    }
+
+    @Test
     void plainCallsUseTodaysCounter() throws SQLException {
         run("CREATE SEQUENCE s TIME ZONE 'utc' FORMAT '{YYYY}-{N}' WITH ACCOUNTS");
         assertThat(run("SELECT nextval('s') FROM generate_series(1, 3)")).isEqualTo("1 2 3");

@@ -1,5 +1,6 @@
 package io.nextval.server.execution.statements.select;
 
+import io.nextval.rules.Per;
 import io.nextval.server.cluster.ClusterView;
 import io.nextval.server.cluster.reads.GroupReads;
 import io.nextval.server.cluster.reads.NameLookup;
@@ -13,6 +14,7 @@ import io.nextval.server.command.OnCounterCommand;
 import io.nextval.server.command.value.CommandFormatException;
 import io.nextval.server.command.value.CounterChoice;
 import io.nextval.server.command.value.Privileges;
+import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.execution.context.PlanningContext;
 import io.nextval.server.execution.context.Schemas;
 import io.nextval.server.execution.errors.FailureFrames;
@@ -157,6 +159,7 @@ public final class AccountStatements {
                     FailureFrames.of(
                             SqlState.PROTOCOL_VIOLATION, "a command requires a request id"));
         }
+        requireDate(call, sequence, request.group(), context);
         Command.Ticketed command;
         try {
             command = command(call, ticket, sequence, parameters);
@@ -173,6 +176,37 @@ public final class AccountStatements {
                         CommandPlanner.by(context.actor(), command),
                         AnswerMessages.NONE),
                 new CountedAnswer(call.label(), call.function(), asked)::on);
+    }
+
+    /**
+     * Each period has the same bare numbers, so today's date could select another document. The
+     * check is here because a released log command must keep its effect.
+     */
+    private void requireDate(
+            AccountCall call, SequenceName sequence, int group, PlanningContext context)
+            throws SqlException {
+        GroupReplica replica = view.replica(group);
+        if (call.function() == Function.ADVANCE
+                || call.numbers().isEmpty()
+                || NamedArgument.find(call.named(), NamedArgument.Name.ON_DATE) != null
+                || replica == null
+                || !replica.leading()) {
+            return;
+        }
+        SequenceInfo info =
+                replica.lastKnown(state -> state.sequenceInfo(sequence.schema(), sequence.name()));
+        if (info != null
+                && info.definition().numbering().per() != Per.NONE
+                && !info.definition().numbering().zone().isEmpty()
+                && context.actor().may(Privileges.USAGE | Privileges.UPDATE, info)) {
+            throw new SqlException(
+                    SqlState.INVALID_PARAMETER_VALUE,
+                    "a bare number of sequence \"%s\" requires on_date, because each period has the same numbers"
+                            .formatted(sequence.display()),
+                    "Nothing was done.",
+                    "Pass the date of the number's draw, as in on_date => '2026-03-31'.",
+                    0);
+        }
     }
 
     private static Command.Ticketed command(
