@@ -214,7 +214,8 @@ public final class DocumentNumberer implements AutoCloseable {
 
         /**
          * The zone of the timestamps in the date's column and the touch column, if they have no
-         * offset. By default, UTC.
+         * offset. Such dates require it, unless the sequence's time zone is UTC. For the touch
+         * column, the default is UTC.
          */
         public Builder timestampZone(ZoneId zone) {
             timestampZone = requireNonNull(zone, "zone");

@@ -52,8 +52,9 @@ final class DateWarnings {
                         && !zone.normalized().equals(ZoneOffset.UTC)
                         && (type.form().isLocal() || mayLackOffset(sample(database, table, type)))
                 ? List.of(
-                        "%s has timestamps without an offset, which are taken for UTC and converted to %s. Set timestamp-zone to the zone in which the application stores them, even if that is UTC"
-                                .formatted(date, zone))
+                        date
+                                + " has timestamps without an offset, and such a row cannot be numbered. "
+                                + DateColumn.NAME_THE_ZONE)
                 : List.of();
     }
 

@@ -42,6 +42,7 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -123,8 +124,19 @@ final class DateColumnsIT {
                 new SqlTable(
                         connections,
                         new JdbcColumns(
-                                        "invoice", "id", null, "code", null, null, "issued", false,
-                                        null, "1 = 1", "1 = 1", null, null)
+                                        "invoice",
+                                        "id",
+                                        null,
+                                        "code",
+                                        null,
+                                        null,
+                                        "issued",
+                                        false,
+                                        ZoneOffset.UTC,
+                                        "1 = 1",
+                                        "1 = 1",
+                                        null,
+                                        null)
                                 .describe(connections, new SequenceName("", "inv"), null),
                         sequence -> "");
         table.useZone(BERLIN);
@@ -137,7 +149,8 @@ final class DateColumnsIT {
             throws Exception {
         String url = create(engine, type, format, NEW_YEAR);
         cluster(IN_BERLIN);
-        DocumentNumberer numberer = lab.start(invoices(engine, url).date("issued"));
+        DocumentNumberer numberer =
+                lab.start(invoices(engine, url).date("issued").timestampZone(ZoneOffset.UTC));
 
         assertThat(number(numberer, 1)).isEqualTo("2025-1");
         assertThat(number(numberer, 2)).isEqualTo("2026-1");
@@ -184,18 +197,18 @@ final class DateColumnsIT {
 
     @ParameterizedTest
     @CsvSource({"POSTGRESQL, timestamp", "MYSQL, datetime", "H2, timestamp", "SQLITE, datetime"})
-    void aTimestampWithoutAnOffsetIsInTheNamedZoneOrWarnsOfTheDefault(Engine engine, String type)
+    void aTimestampWithoutAnOffsetIsInTheNamedZoneOrIsRefused(Engine engine, String type)
             throws Exception {
         String url = create(engine, type, "'%s'", List.of("2025-12-31 23:30:00"));
         cluster(IN_BERLIN);
-        try (DocumentNumberer named =
-                lab.start(invoices(engine, url).date("issued").timestampZone(BERLIN))) {
-            assertThat(number(named, 1)).isEqualTo("2025-1");
+        try (DocumentNumberer unnamed = lab.start(invoices(engine, url).date("issued"))) {
+            assertThatThrownBy(() -> number(unnamed, 1)).hasMessageContaining("Set timestamp-zone");
+            lab.awaitLogged("such a row cannot be numbered");
         }
-        assertThat(lab.loggedBesidesConstraint()).isEmpty();
 
-        lab.start(invoices(engine, url).date("issued"));
-        lab.awaitLogged("taken for UTC and converted to Europe/Berlin. Set timestamp-zone");
+        DocumentNumberer named =
+                lab.start(invoices(engine, url).date("issued").timestampZone(BERLIN));
+        assertThat(number(named, 1)).isEqualTo("2025-1");
     }
 
     @Test
@@ -315,7 +328,8 @@ final class DateColumnsIT {
             throws Exception {
         String url = create(engine, type, "'%s'", List.of(value, value, "2026-03-02"));
         cluster(IN_BERLIN + " WITH DATES IN ORDER");
-        DocumentNumberer numberer = lab.start(lab.invoices(url).date("issued").when("id <> 2"));
+        DocumentNumberer numberer =
+                lab.start(lab.invoices(url).date("issued").timestampZone(BERLIN).when("id <> 2"));
 
         assertThat(number(numberer, 3)).isEqualTo("2026-1");
         assertThatThrownBy(() -> number(numberer, 1))

@@ -10,8 +10,10 @@ import java.sql.SQLException;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
@@ -20,6 +22,10 @@ import java.util.concurrent.TimeUnit;
 
 /** A table's dates as days in the time zone of its sequence. Thread-safe. */
 public final class DateColumn {
+    /** Applications store UTC or their local time, and the two differ in the day near midnight. */
+    public static final String NAME_THE_ZONE =
+            "Set timestamp-zone to the zone in which the application stores such timestamps, even if that is UTC";
+
     private static final LocalDate FIRST_DAY = LocalDate.of(1, 1, 1);
     private static final LocalDate LAST_DAY = LocalDate.of(9999, 12, 31);
 
@@ -78,6 +84,13 @@ public final class DateColumn {
         ZoneId in = zone;
         if (value instanceof ZonedDateTime time) {
             value = in == null ? time.toLocalDate() : time.toInstant();
+        }
+        if (value instanceof LocalDateTime local) {
+            if (in != null && !in.normalized().equals(ZoneOffset.UTC)) {
+                throw new DateTimeException(
+                        "it is a timestamp without an offset. " + NAME_THE_ZONE);
+            }
+            value = local.toInstant(ZoneOffset.UTC);
         }
         if (value instanceof Instant instant) {
             if (in == null) {

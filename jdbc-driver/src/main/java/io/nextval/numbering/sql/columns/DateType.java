@@ -97,7 +97,7 @@ public record DateType(Form form, String source, boolean isCast, @Nullable ZoneI
                     default -> row.getObject(index) == null ? null : stored(row.getString(index));
                 };
         return value instanceof LocalDateTime local
-                ? local.atZone(localZone()).toInstant()
+                ? (timestampZone == null ? local : local.atZone(timestampZone).toInstant())
                 : value instanceof OffsetDateTime zoned
                         ? zoned.toInstant()
                         : value instanceof ZonedDateTime zoned && form != Form.SQLITE_DAY

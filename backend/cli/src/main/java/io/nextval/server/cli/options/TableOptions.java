@@ -77,7 +77,7 @@ public final class TableOptions {
             names = "--timestamp-zone",
             paramLabel = "ZONE",
             description =
-                    "Time zone of the timestamps in --date-column and --touch-column, if they have no offset. Default: UTC.")
+                    "Time zone of the timestamps in --date-column and --touch-column, if they have no offset. Such dates require it, unless the sequence's TIME ZONE is UTC. Default for --touch-column: UTC.")
     private @Nullable String timestampZone;
 
     @Option(
