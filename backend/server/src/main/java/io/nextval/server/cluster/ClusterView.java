@@ -173,6 +173,12 @@ public final class ClusterView {
         return catalog().state().user(id);
     }
 
+    /** Whether this node's catalog has a superuser with this id. */
+    public boolean isSuperuser(long id) {
+        UserInfo user = user(id);
+        return user != null && user.superuser();
+    }
+
     /** The user with this name; null if this node's catalog has none. */
     public @Nullable UserInfo user(String name) {
         return catalog().state().user(name);

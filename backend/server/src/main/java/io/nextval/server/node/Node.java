@@ -141,7 +141,7 @@ public final class Node implements AutoCloseable {
         auditStart(groups, listener);
         ClusterView joined = groups.join(listener.address(), http.address(), closing::get);
         listener.forwardTo(() -> joined.topology().nodes());
-        gateway.join(() -> joined.nodes().size(), joined::user);
+        gateway.join(() -> joined.nodes().size(), joined::isSuperuser);
         meters.join(() -> joined.replicas().stream().map(GroupReplica::meters).toList());
         meters.slowCalls().nameBy((group, id) -> sequenceName(joined, group, id));
         opened(new BudgetController(joined));

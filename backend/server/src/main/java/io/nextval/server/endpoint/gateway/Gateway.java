@@ -20,7 +20,6 @@ import io.nextval.server.config.HostPort;
 import io.nextval.server.config.ServerLimits;
 import io.nextval.server.security.auth.SessionUser;
 import io.nextval.server.security.tls.ServerTls;
-import io.nextval.server.state.view.UserInfo;
 import io.nextval.sql.error.SqlState;
 import io.nextval.wire.Retry;
 
@@ -37,7 +36,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
-import java.util.function.LongFunction;
+import java.util.function.LongPredicate;
 
 /**
  * Opens connections to this node's own cluster on behalf of {@link GatewayUser}s, and runs blocking
@@ -55,7 +54,7 @@ public final class Gateway implements AutoCloseable {
     private final TlsSettings tls;
     private final UserQuota users = new UserQuota();
     private volatile IntSupplier nodes = () -> 1;
-    private volatile LongFunction<@Nullable UserInfo> catalog = id -> null;
+    private volatile LongPredicate superusers = id -> false;
     private final ThreadPoolExecutor threads =
             new ThreadPoolExecutor(
                     ServerLimits.GATEWAY_CALLS.asInt(),
@@ -91,10 +90,12 @@ public final class Gateway implements AutoCloseable {
         retries.allowCoreThreadTimeOut(true);
     }
 
-    /** Supplies the cluster's number of nodes, and its users by id. Neither may block. */
-    public void join(IntSupplier nodes, LongFunction<@Nullable UserInfo> catalog) {
+    /**
+     * Supplies the cluster's number of nodes, and which user ids are superusers. Neither may block.
+     */
+    public void join(IntSupplier nodes, LongPredicate superusers) {
         this.nodes = nodes;
-        this.catalog = catalog;
+        this.superusers = superusers;
     }
 
     /**
@@ -184,11 +185,10 @@ public final class Gateway implements AutoCloseable {
     }
 
     private Runnable admit(SessionUser user) throws ClientException {
-        UserInfo known = catalog.apply(user.userId());
         boolean encrypted = tls.mode() != TlsSettings.Mode.DISABLE;
         return users.take(
                 user.userId(),
-                known != null && known.superuser()
+                superusers.test(user.userId())
                         ? Integer.MAX_VALUE
                         : HeapPlan.OF_JVM.gatewayUsers(Math.max(1, nodes.getAsInt()), encrypted));
     }
