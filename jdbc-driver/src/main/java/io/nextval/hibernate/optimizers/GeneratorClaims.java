@@ -29,10 +29,10 @@ import java.util.logging.Logger;
  * Claims a generator's optimizer for the sequence that each tenant's connection reaches.
  * Thread-safe.
  *
- * <p>A claim is repeated from time to time, because COMMENT ON SEQUENCE erases the cluster's record
- * of it. A repeated claim runs in the background, and stops the generator only if the cluster
- * refuses it. If a tenant's sequence already has a reserve, even its first claim runs in the
- * background, because the claim for that reserve covers it.
+ * <p>A claim is repeated from time to time, because the restore of an older backup can lose the
+ * cluster's record of it. A repeated claim runs in the background, and stops the generator only if
+ * the cluster refuses it. If a tenant's sequence already has a reserve, even its first claim runs
+ * in the background, because the claim for that reserve covers it.
  */
 final class GeneratorClaims {
     private static final long AGAIN_NANOS = TimeUnit.MINUTES.toNanos(10);

@@ -46,6 +46,7 @@ import io.nextval.sql.error.SqlException;
 import io.nextval.sql.error.SqlState;
 import io.nextval.sql.statement.AccountCall;
 import io.nextval.sql.statement.AddOptimizer;
+import io.nextval.sql.statement.CommentOnSequence;
 import io.nextval.sql.statement.CounterCall;
 import io.nextval.sql.statement.Explain;
 import io.nextval.sql.statement.Expression;
@@ -377,6 +378,23 @@ public final class StatementRouter implements AutoCloseable {
     }
 
     private Outcome command(
+            Statement statement, Execute request, Ticket ticket, PlanningContext context)
+            throws SqlException {
+        if (statement instanceof CommentOnSequence comment) {
+            String schema =
+                    context.schemas()
+                            .of(comment.name(), request.schema(), Schemas.Use.ALTER)
+                            .name();
+            return optimizers.comment(
+                    comment,
+                    schema,
+                    request.group(),
+                    kept -> planned(kept, request, ticket, context));
+        }
+        return planned(statement, request, ticket, context);
+    }
+
+    private Outcome planned(
             Statement statement, Execute request, Ticket ticket, PlanningContext context)
             throws SqlException {
         // Whether the group owns the slot is for its own state to say, not for this node's map.

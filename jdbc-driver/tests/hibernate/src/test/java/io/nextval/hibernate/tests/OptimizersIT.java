@@ -249,6 +249,17 @@ final class OptimizersIT {
                 .containsExactly("Of all shards [optimizers: pooled-lo 50, none]");
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            quoteCharacter = '"',
+            value = {"'Orders', \"Orders \"", "NULL, \"\"", "'Old [optimizers: hilo 5]', \"Old \""})
+    void aCommentKeepsTheRecord(String written, String text) throws SQLException {
+        numbers.execute("CREATE SEQUENCE local_seq INCREMENT BY 50");
+        numbers.execute("ALTER SEQUENCE local_seq ADD OPTIMIZER 'pooled 50'");
+        numbers.execute("COMMENT ON SEQUENCE local_seq IS " + written);
+        assertThat(comment()).isEqualTo(text + "[optimizers: pooled 50]");
+    }
+
     @Test
     void refusesAnAllocationSizeAboveTheIncrement() throws SQLException {
         numbers.execute("CREATE SEQUENCE local_seq INCREMENT BY 10");

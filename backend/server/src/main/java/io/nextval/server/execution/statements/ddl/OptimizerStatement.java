@@ -31,6 +31,7 @@ import io.nextval.sql.error.Errors;
 import io.nextval.sql.error.SqlException;
 import io.nextval.sql.error.SqlState;
 import io.nextval.sql.statement.AddOptimizer;
+import io.nextval.sql.statement.CommentOnSequence;
 import io.nextval.wire.Execute;
 import io.nextval.wire.Frame;
 import io.nextval.wire.Notice;
@@ -47,16 +48,17 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /**
- * Executes {@code ALTER SEQUENCE … ADD OPTIMIZER}. Thread-safe; never blocks.
+ * Executes {@code ALTER SEQUENCE … ADD OPTIMIZER} and {@code COMMENT ON SEQUENCE}. Thread-safe;
+ * never blocks.
  *
  * <p>The statement reads the {@link OptimizerList} in the sequence's comment, and proposes a new
  * comment if the list changes. Two overlapping optimizers must not both find the list empty. So
  * only the group's leader changes a list, for one statement at a time: each reads the list again
  * after the previous one has its answer. A former leader's change is committed before the next
- * leader's first read, or never. An owner's COMMENT does not wait for its turn, and replaces the
- * list; running applications add their optimizers again.
+ * leader's first read, or never. An owner's COMMENT takes its turn too, and keeps the list.
  */
 public final class OptimizerStatement {
     /** Ends the turn of a statement whose answer never comes. */
@@ -94,11 +96,52 @@ public final class OptimizerStatement {
                         .thenApply(
                                 first ->
                                         first instanceof Proposed
-                                                ? new Noted(inTurn(name, call), audit)
+                                                ? new Noted(
+                                                        inTurn(
+                                                                name,
+                                                                request.group(),
+                                                                call::outcome),
+                                                        audit)
                                                 : first));
     }
 
-    private Outcome inTurn(SequenceName name, Call call) {
+    /** Turns a COMMENT into its command. */
+    public interface CommentPlanner {
+        Outcome plan(CommentOnSequence comment) throws SqlException;
+    }
+
+    /**
+     * Sets the owner's part of a comment. A list at the end of the new text counts only if the
+     * sequence has none, as when a dump is loaded.
+     */
+    public Outcome comment(
+            CommentOnSequence comment, String schema, int group, CommentPlanner planner) {
+        if (view.slots().isEmpty()) {
+            return new Answered(new Redirect(RedirectReason.NOT_READY, 0, ""));
+        }
+        return inTurn(
+                new SequenceName(schema, comment.name().name()),
+                group,
+                found -> {
+                    List<IdOptimizer> kept =
+                            OptimizerList.of(found.map(SequenceInfo::comment).orElse(null))
+                                    .optimizers();
+                    String text = OptimizerList.of(comment.comment()).text();
+                    try {
+                        return planner.plan(
+                                kept.isEmpty()
+                                        ? comment
+                                        : new CommentOnSequence(
+                                                comment.name(),
+                                                new OptimizerList(text, kept).comment()));
+                    } catch (SqlException e) {
+                        return new Answered(FailureFrames.of(e));
+                    }
+                });
+    }
+
+    private Outcome inTurn(
+            SequenceName name, int group, Function<Optional<SequenceInfo>, Outcome> plan) {
         CompletableFuture<Boolean> end = new CompletableFuture<>();
         CompletableFuture<Boolean> previous = turns.put(name, end);
         var unused = end.thenRun(() -> turns.remove(name, end));
@@ -107,20 +150,23 @@ public final class OptimizerStatement {
         Outcome change =
                 new Later(
                         start.thenComposeAsync(
-                                go -> asLeader(name, call, end), Background.THREADS));
+                                go -> asLeader(name, group, plan, end), Background.THREADS));
         return new Shown(
                 change, replies -> new ObservedReplies(replies, frame -> ending(end, frame)));
     }
 
     private CompletableFuture<Outcome> asLeader(
-            SequenceName name, Call call, CompletableFuture<Boolean> end) {
+            SequenceName name,
+            int group,
+            Function<Optional<SequenceInfo>, Outcome> plan,
+            CompletableFuture<Boolean> end) {
         var unused = end.completeOnTimeout(true, TURN_SECONDS, TimeUnit.SECONDS);
-        GroupReplica replica = view.replica(call.group());
+        GroupReplica replica = view.replica(group);
         if (replica == null || !replica.leading()) {
             return CompletableFuture.completedFuture(
-                    new Answered(new Redirect(RedirectReason.NOT_LEADER, call.group(), "")));
+                    new Answered(new Redirect(RedirectReason.NOT_LEADER, group, "")));
         }
-        return reads.named(name, NameLookup.INFO).thenApply(call::outcome);
+        return reads.named(name, NameLookup.INFO).thenApply(plan);
     }
 
     private static Frame ending(CompletableFuture<Boolean> end, Frame answer) {
