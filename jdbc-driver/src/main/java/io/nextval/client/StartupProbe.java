@@ -62,6 +62,11 @@ public final class StartupProbe {
         }
     }
 
+    /** Returns whether this thread connects for the start of an application. */
+    public static boolean isUnderWay() {
+        return OF_THREAD.get() != null;
+    }
+
     /** Connects in the background, and logs the result. */
     public void connectAndLog() {
         var unused = probe().thenAccept(outcome -> log(outcome.error()));

@@ -51,7 +51,7 @@ public final class NextvalMappings implements Integrator {
         }
         GlobalStart.begin(metadata, factory);
         factory.addObserver(new OptimizerChecks());
-        factory.addObserver(new LocalIds());
+        factory.addObserver(new LocalIds(metadata));
         Set<AnnotatedMember> members = AnnotatedMember.of(metadata.getEntityBindings());
         if (!members.isEmpty()) {
             Registration.service(factory.getServiceRegistry())

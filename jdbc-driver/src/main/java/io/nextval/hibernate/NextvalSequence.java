@@ -54,12 +54,15 @@ public @interface NextvalSequence {
 
     /**
      * The least number of values that this JVM allocates at a time, from 1 to 10,000. With more
-     * than 1, ids come from the JVM's reserve: they are unique but not ordered across JVMs, and
-     * unused ids are lost when the JVM exits. With 1, each id is drawn on demand, in strict order
-     * across the cluster. Formatted texts, the numbers of a key, a series or a period, and the
-     * revision numbers of Envers are always drawn on demand.
+     * than 1, ids are unique but not ordered across JVMs, and unused ids are lost when the JVM
+     * exits. With 1, each id is drawn on demand, in strict order across the cluster.
+     *
+     * <p>The default, 0, leaves it to the cluster's URL: ids are strict, unless its property {@code
+     * reserveSequences} names the sequence. Then they come from the JVM's reserve, 50 at least.
+     * Formatted texts, the numbers of a key, a series or a period, and the revision numbers of
+     * Envers are always drawn on demand.
      */
-    int allocationSize() default 50;
+    int allocationSize() default 0;
 
     /**
      * The name of the attribute that holds an idempotency key. An entity with the same key gets the
@@ -174,6 +177,13 @@ public @interface NextvalSequence {
      * or a later one, the sequence starts after them.
      */
     long startWith() default 1;
+
+    /**
+     * Whether the table may have rows whose numbers the sequence has not reached. By default, such
+     * a row fails the start or the first insert, because the sequence would repeat its number. With
+     * true, the driver does not read the table, and a new sequence begins at {@link #startWith()}.
+     */
+    boolean ignoreExistingRows() default false;
 
     /** The increment, used when the sequence is created. Must not be 0. */
     long incrementBy() default 1;

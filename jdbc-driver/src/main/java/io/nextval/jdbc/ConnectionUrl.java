@@ -200,6 +200,13 @@ record ConnectionUrl(
         return values.containsKey(DriverProperty.FAIL_FAST_AFTER);
     }
 
+    /** Returns the list of the sequences that have a reserve; empty if none has. */
+    String reserved() {
+        return DriverProperty.RESERVE_TIME.number(values) == 0
+                ? ""
+                : DriverProperty.RESERVE_SEQUENCES.text(values);
+    }
+
     private ReserveSettings reserve() {
         String list = DriverProperty.RESERVE_SEQUENCES.text(values);
         ListedNames names = list.isEmpty() ? null : ListedNames.parse(list, path().get(0));

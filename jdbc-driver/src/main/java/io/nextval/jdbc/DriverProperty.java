@@ -200,7 +200,7 @@ public enum DriverProperty {
             Kind.NUMBER,
             0,
             86_400,
-            "The JVM keeps as many ids in reserve as it has used in this many seconds, so that it"
+            "A reserve holds as many ids as the JVM has used in this many seconds, so that it"
                     + " outlasts an outage of that length. 0 turns the reserve off."),
 
     /** How much of a sequence's range the reserve may cover. */
@@ -213,16 +213,16 @@ public enum DriverProperty {
             "The distance that the reserve of a sequence may span: its values times the increment."
                     + " With the default, the margin of a restore covers the reserves of 100 JVMs."),
 
-    /** The sequences whose values every statement takes from a reserve. */
+    /** The sequences that have a reserve of ids. */
     RESERVE_SEQUENCES(
             "reserveSequences",
             "",
             Kind.SEQUENCES,
             0,
             4_096,
-            "Comma-separated names of sequences whose nextval calls use a reserve of ids, and so"
-                    + " lose their order across JVMs; * matches any characters, but not for an allocation size of 1. Hibernate does not"
-                    + " need this.");
+            "Comma-separated names of the sequences that have a reserve of ids, and so lose their"
+                    + " order across JVMs. * matches any characters, but gives no reserve to an"
+                    + " explicit allocation size of 1.");
 
     static final int LOGIN_SECONDS_MAX = 600;
 

@@ -3,8 +3,10 @@ package io.nextval.jdbc;
 import io.nextval.client.ClientException;
 import io.nextval.client.DriverVersion;
 import io.nextval.client.IdWait;
+import io.nextval.client.StartupProbe;
 import io.nextval.client.calls.Clients;
 import io.nextval.client.calls.GuardedChanges;
+import io.nextval.client.reserve.ReserveNotice;
 import io.nextval.jdbc.connection.NextvalConnection;
 import io.nextval.jdbc.metadata.NextvalDatabaseMetaData;
 import io.nextval.jdbc.values.Errors;
@@ -48,6 +50,7 @@ public final class NextvalDriver implements Driver {
                 public Connection connect(String url, Properties info, boolean owner)
                         throws SQLException {
                     ConnectionUrl parsed = ConnectionUrl.parse(url, info);
+                    ReserveNotice.log(parsed.text(), parsed.reserved());
                     int loginSeconds = DriverManager.getLoginTimeout();
                     NextvalConnection opened = connection(parsed, lightLease(parsed, loginSeconds));
                     opened.session().guard(new GuardedChanges(opened.client(), owner));
@@ -112,6 +115,9 @@ public final class NextvalDriver implements Driver {
 
     /** Leases the shared client and waits until it can reach a node. */
     static Clients.Lease lease(ConnectionUrl url, int loginSeconds) throws SQLException {
+        if (!url.reserved().isEmpty() || StartupProbe.isUnderWay()) {
+            ReserveNotice.log(url.text(), url.reserved());
+        }
         Clients.Lease lease = lightLease(url, loginSeconds);
         boolean reached = false;
         try {

@@ -29,7 +29,10 @@ public final class GeneratorDraw implements AutoCloseable {
         this.obeysUrl = obeysUrl;
     }
 
-    /** Until it is closed, this thread's draws of one value use the generator's reserve. */
+    /**
+     * Until it is closed, this thread's draws of one value are the generator's. They come from its
+     * reserve if the URL names the sequence.
+     */
     public static GeneratorDraw of(ReserveUser user) {
         return open(new GeneratorDraw(user, false));
     }

@@ -9,7 +9,7 @@ import java.util.function.Predicate;
  *
  * @param timeNanos how far back the use of ids counts; 0 for no reserve
  * @param distanceMax how much of its sequence's range a reserve may cover
- * @param named the sequences whose {@code nextval} uses a reserve
+ * @param named the sequences that have a reserve
  * @param namedExactly those of them that are named without a wildcard
  */
 public record ReserveSettings(
@@ -23,5 +23,10 @@ public record ReserveSettings(
     /** Returns whether the URL asks for a reserve of this sequence. */
     public boolean names(SequenceHandle sequence) {
         return timeNanos > 0 && named.test(sequence);
+    }
+
+    /** Returns the settings that hold for this sequence: none, unless the URL names it. */
+    ReserveSettings of(SequenceHandle sequence) {
+        return names(sequence) ? this : NONE;
     }
 }

@@ -20,6 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class ReserveUser {
     private final String optimizer;
     private final int allocation;
+    private final boolean takesBlocks;
     private final Map<IdReserves.Key, IdReserve> joined = new ConcurrentHashMap<>();
 
     /** These leases keep the reserves alive while an idle pool has no connection. */
@@ -30,10 +31,13 @@ public final class ReserveUser {
     /**
      * @param optimizer how the generator turns values into ids
      * @param allocation how many values to draw at least
+     * @param takesBlocks whether the allocation also holds for a sequence that the URL does not
+     *     name; otherwise each value of such a sequence is drawn on demand
      */
-    public ReserveUser(String optimizer, int allocation) {
+    public ReserveUser(String optimizer, int allocation, boolean takesBlocks) {
         this.optimizer = optimizer;
         this.allocation = allocation;
+        this.takesBlocks = takesBlocks;
     }
 
     /** Returns a value of the reserve that the last draw has used; null if it has none left. */
@@ -43,12 +47,17 @@ public final class ReserveUser {
     }
 
     boolean hasReserve(SequenceHandle sequence, ReserveSettings settings) {
-        return IdReserves.isActive(new IdReserves.Key(sequence, optimizer, settings));
+        return settings.names(sequence)
+                && IdReserves.isActive(new IdReserves.Key(sequence, optimizer, settings));
     }
 
-    Granted take(
-            Client client, SequenceHandle sequence, ReserveSettings settings, Deadline deadline)
+    Granted take(Client client, SequenceHandle sequence, ReserveSettings ofUrl, Deadline deadline)
             throws ClientException {
+        if (!takesBlocks && !ofUrl.names(sequence)) {
+            last = null;
+            return sequence.nextOne(deadline);
+        }
+        ReserveSettings settings = ofUrl.of(sequence);
         IdReserves.Key key = new IdReserves.Key(sequence, optimizer, settings);
         IdReserve reserve = joined.get(key);
         if (reserve == null) {

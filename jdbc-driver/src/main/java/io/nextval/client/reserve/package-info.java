@@ -3,9 +3,10 @@
  * for the cluster nor stops during an outage.
  *
  * <p>{@link IdReserve} holds the values of one sequence, and {@link Stock} decides how many. The
- * reserves of a {@link ReserveGroup} share their background work. A {@code SELECT nextval} takes
- * its value from a reserve in two cases: a generator of Hibernate has opened a {@link
- * GeneratorDraw} around the statement, or the URL names the sequence.
+ * reserves of a {@link ReserveGroup} share their background work. Only a sequence that the URL
+ * names in {@code reserveSequences} has a reserve, because its ids lose their order across JVMs. A
+ * generator of Hibernate opens a {@link GeneratorDraw} around its {@code SELECT nextval}, which
+ * selects the reserve of its optimizer, or keeps the draw strict.
  *
  * <p>Each value in a reserve was drawn like any other, so no other client gets it unless the owner
  * moves the sequence back. Unlike the blocks of CACHE, a reserve has no lease: the cluster does not

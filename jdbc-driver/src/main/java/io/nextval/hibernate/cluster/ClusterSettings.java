@@ -31,6 +31,10 @@ public record ClusterSettings(
     static final String SETTLE_IN_BACKGROUND = "nextval.settleInBackground";
     static final String DATABASE = "nextval.database";
 
+    /** A wrapping URL has these with the same prefix, so they are easily put in the wrong place. */
+    private static final List<String> OF_THE_URL =
+            List.of("reserveSequences", "reserveTime", "reserveMax", "failFastAfter");
+
     private static final List<String> ENTITIES_OWN =
             List.of(
                     "jakarta.persistence.nonJtaDataSource",
@@ -52,6 +56,13 @@ public record ClusterSettings(
                             + DATA_SOURCE
                             + (url == null ? " is set" : " are set")
                             + "; @NextvalSequence requires exactly one of them. In Spring Boot, their names begin with spring.jpa.properties.");
+        }
+        for (String property : OF_THE_URL) {
+            if (settings.containsKey("nextval." + property)) {
+                throw ClusterErrors.setting(
+                        "nextval.%1$s is no property of Hibernate; add %1$s to the cluster's URL"
+                                .formatted(property));
+            }
         }
         String user = text(settings.get(USER));
         String password = text(settings.get(PASSWORD));

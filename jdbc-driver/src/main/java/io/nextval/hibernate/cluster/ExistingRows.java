@@ -1,11 +1,14 @@
 package io.nextval.hibernate.cluster;
 
 import io.nextval.hibernate.mapping.Advice;
+import io.nextval.hibernate.mapping.BootAccess;
+import io.nextval.hibernate.mapping.BootAccess.Reading;
+import io.nextval.hibernate.mapping.EntitySessions;
 import io.nextval.hibernate.mapping.IdType;
 import io.nextval.hibernate.mapping.MappedAttribute;
 
-import org.hibernate.engine.jdbc.connections.spi.JdbcConnectionAccess;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
+import org.hibernate.engine.spi.SharedSessionContractImplementor;
 import org.jspecify.annotations.Nullable;
 
 import java.math.BigDecimal;
@@ -13,92 +16,174 @@ import java.math.BigInteger;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Savepoint;
 import java.sql.Statement;
 import java.util.ArrayList;
-import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.function.Predicate;
 
-/** Reads the numbers that an attribute's tables already contain, while a factory is built. */
+/**
+ * Reads the numbers that an attribute's tables already contain. A table that cannot be read is
+ * logged, and counts as empty. Used by one thread.
+ */
 public final class ExistingRows {
+    private static final int TEXTS_MAX = 1_000;
+    private static final int TIMEOUT_SECONDS = 10;
+
     private final SessionFactoryImplementor factory;
     private final boolean hasTables;
-    private final IdentityHashMap<MappedAttribute, List<Object>> known = new IdentityHashMap<>();
+
+    /** Null while the factory is built. */
+    private final @Nullable SharedSessionContractImplementor session;
 
     /**
+     * Reads while a factory is built, with a connection of its own.
+     *
      * @param hasTables false if the factory itself connects to a cluster
      */
     public ExistingRows(SessionFactoryImplementor factory, boolean hasTables) {
+        this(factory, hasTables, null);
+    }
+
+    private ExistingRows(
+            SessionFactoryImplementor factory,
+            boolean hasTables,
+            @Nullable SharedSessionContractImplementor session) {
         this.factory = factory;
         this.hasTables = hasTables;
+        this.session = session;
     }
 
-    /** Returns a copy that knows these attributes' present values, and reads no table again. */
-    ExistingRows readNow(List<MappedAttribute> attributes, boolean greatest) {
-        ExistingRows copy = new ExistingRows(factory, false);
-        attributes.forEach(each -> copy.known.put(each, extremes(each, greatest)));
-        return copy;
+    /**
+     * Returns a reader that uses a session's connection, because its pool may have no second one. A
+     * savepoint protects the session's transaction from a failure.
+     */
+    ExistingRows in(SharedSessionContractImplementor user) {
+        return new ExistingRows(factory, hasTables, user);
     }
 
-    /** Returns the greatest number, or the least; null if there is none, or they are texts. */
-    @Nullable BigInteger extreme(MappedAttribute attribute, boolean greatest) {
+    /** Whether the settings let Hibernate connect to the database during its start. */
+    boolean mayBeReadAtStart() {
+        return BootAccess.isAllowed(factory);
+    }
+
+    /** Whether each tenant has its own tables, which only a session can read. */
+    boolean arePerTenant() {
+        return EntitySessions.hasDatabasePerTenant(factory);
+    }
+
+    /**
+     * Returns the greatest number up to the end, or the least down to it; null if there is none, or
+     * they are texts.
+     */
+    @Nullable BigInteger extreme(MappedAttribute attribute, boolean greatest, long end) {
         if (attribute.type() == IdType.STRING) {
             return null;
         }
-        return extremes(attribute, greatest).stream()
-                .map(value -> ((BigDecimal) value).toBigInteger())
+        String query = greatest ? "select max(%1$s) from %2$s" : "select min(%1$s) from %2$s";
+        if (end != Long.MAX_VALUE && end != Long.MIN_VALUE) {
+            query += " where %1$s " + (greatest ? "<= " : ">= ") + end;
+        }
+        return values(attribute, query, value -> true).stream()
+                .map(value -> new BigDecimal(value).toBigInteger())
                 .reduce(greatest ? BigInteger::max : BigInteger::min)
                 .orElse(null);
     }
 
-    /** Returns a number or text that a row has; null if no row has one. */
-    @Nullable Object example(MappedAttribute attribute) {
-        return extremes(attribute, true).stream()
-                .filter(value -> !attribute.definition().isUnset(value))
+    /** Returns a positive number or a text of this shape that a row has; null if none has one. */
+    @Nullable Object example(MappedAttribute attribute, FormatShape shape) {
+        if (attribute.type() != IdType.STRING) {
+            BigInteger greatest = extreme(attribute, true, Long.MAX_VALUE);
+            return greatest != null && greatest.signum() > 0 ? greatest : null;
+        }
+        String query =
+                "select %1$s from %2$s where %1$s like '" + shape.like().replace("%", "%%") + "'";
+        return values(attribute, query, shape.texts().asMatchPredicate()).stream()
                 .findFirst()
                 .orElse(null);
     }
 
-    /** Returns a String or a BigDecimal for each table that has values. */
-    private List<Object> extremes(MappedAttribute attribute, boolean greatest) {
-        List<Object> values = new ArrayList<>();
-        if (!hasOneDatabase()) {
-            return known.getOrDefault(attribute, values);
+    /** Returns the first wanted value of each table, as a text. */
+    private List<String> values(MappedAttribute attribute, String query, Predicate<String> wanted) {
+        List<String> values = new ArrayList<>();
+        if (!hasTables
+                || attribute.definition().ignoresRows()
+                || (session == null && arePerTenant())) {
+            return values;
         }
-        for (String query : attribute.extremes(greatest, factory)) {
+        Predicate<String> isNumber = wanted.and(value -> !attribute.definition().isUnset(value));
+        for (String sql : attribute.queries(query, factory)) {
+            Reading<List<String>> read = connection -> first(connection, sql, isNumber);
             try {
-                Object value = ask(query, attribute.type());
-                if (value != null) {
-                    values.add(value);
-                }
-            } catch (SQLException e) {
+                values.addAll(
+                        session == null ? BootAccess.read(factory, read) : read(session, read));
+            } catch (SQLException | RuntimeException e) {
                 Advice.unseen(attribute.definition(), e);
             }
         }
         return values;
     }
 
-    /**
-     * Whether the entities have one database: not one for each tenant, and no cluster, which has no
-     * tables.
-     */
-    private boolean hasOneDatabase() {
-        return !factory.getSessionFactoryOptions().isMultiTenancyEnabled() && hasTables;
+    private List<String> first(Connection connection, String sql, Predicate<String> wanted)
+            throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.setMaxRows(TEXTS_MAX);
+            statement.setQueryTimeout(session == null ? 0 : TIMEOUT_SECONDS);
+            try (ResultSet rows = statement.executeQuery(sql)) {
+                while (rows.next()) {
+                    String value = rows.getString(1);
+                    if (value != null && wanted.test(value)) {
+                        return List.of(value);
+                    }
+                }
+            }
+        }
+        return List.of();
     }
 
-    private @Nullable Object ask(String query, IdType type) throws SQLException {
-        JdbcConnectionAccess access = factory.getJdbcServices().getBootstrapJdbcConnectionAccess();
-        Connection connection = access.obtainConnection();
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(query)) {
-            if (!row.next()) {
-                return null;
+    /** Keeps a failure from Hibernate, which would mark the transaction for rollback. */
+    private static List<String> read(
+            SharedSessionContractImplementor session, Reading<List<String>> reading)
+            throws SQLException {
+        List<String> values = new ArrayList<>();
+        SQLException failure =
+                session.doReturningWork(
+                        connection -> {
+                            try {
+                                values.addAll(withSavepoint(connection, reading));
+                                return null;
+                            } catch (SQLException e) {
+                                return e;
+                            }
+                        });
+        if (failure != null) {
+            throw failure;
+        }
+        return values;
+    }
+
+    private static <T> T withSavepoint(Connection connection, Reading<T> reading)
+            throws SQLException {
+        Savepoint before = connection.getAutoCommit() ? null : connection.setSavepoint();
+        try {
+            return reading.from(connection);
+        } catch (SQLException e) {
+            if (before != null) {
+                connection.rollback(before);
             }
-            return type == IdType.STRING ? row.getString(1) : row.getBigDecimal(1);
+            throw e;
         } finally {
-            if (!connection.getAutoCommit()) {
-                connection.rollback();
+            if (before != null) {
+                release(connection, before);
             }
-            access.releaseConnection(connection);
+        }
+    }
+
+    /** Otherwise the rest of the transaction would be a subtransaction in PostgreSQL. */
+    private static void release(Connection connection, Savepoint savepoint) {
+        try {
+            connection.releaseSavepoint(savepoint);
+        } catch (SQLException e) { // Oracle and SQL Server keep it until the transaction ends
         }
     }
 }

@@ -1,5 +1,7 @@
 package io.nextval.hibernate.cluster;
 
+import static io.nextval.client.LogText.oneLine;
+
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
@@ -21,17 +23,20 @@ import io.nextval.wire.Granted;
 import io.nextval.wire.optimizers.IdOptimizer;
 
 import org.hibernate.boot.model.relational.Database;
+import org.hibernate.engine.spi.SharedSessionContractImplementor;
 import org.jspecify.annotations.Nullable;
 
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.SQLWarning;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 
@@ -44,7 +49,7 @@ import javax.sql.DataSource;
  * again after a stop.
  */
 public final class NextvalCluster {
-    private static final String NO_PERMISSION = "42501";
+    private static final String VOID_NUMBER = "01NV3";
     private static final int FIXED_OPTIONS_MAX = 10_000;
 
     private final Log log = new Log("io.nextval.hibernate");
@@ -52,7 +57,7 @@ public final class NextvalCluster {
     private final AccountCalls accounts = new AccountCalls(this::open, log);
     private final KeyedDraws draws = new KeyedDraws(this::open, log);
     private final StartupProbe probe = new StartupProbe(this::open);
-    private final Map<SequenceName, Runnable> postponed = new ConcurrentHashMap<>();
+    private final Map<SequenceName, Postponed> postponed = new ConcurrentHashMap<>();
     private final Map<SequenceName, SeriesOptions> fixedOptions = new ConcurrentHashMap<>();
     private final Map<Object, Runnable> stopActions = new ConcurrentHashMap<>();
     private final ReentrantLock lock = new ReentrantLock();
@@ -140,7 +145,7 @@ public final class NextvalCluster {
         }
     }
 
-    /** Takes a value from the generator's reserve, and waits for the cluster if that is empty. */
+    /** Takes a value from the generator's reserve or block, or else waits for the cluster. */
     public Granted reserved(Definition definition, SequenceName sequence, ReserveUser reserve)
             throws SQLException {
         try (GeneratorDraw draw = GeneratorDraw.of(reserve)) {
@@ -168,17 +173,45 @@ public final class NextvalCluster {
         return url.isEmpty() || url.startsWith("jdbc:nextval://");
     }
 
-    /** Leaves a step of the start to the first number of the sequence. */
-    void postpone(SequenceName sequence, Runnable step) {
-        postponed.put(sequence, step);
+    /** Whether the cluster is a node in this JVM that forgets everything when it stops. */
+    boolean isTemporary() {
+        return settings().url().startsWith("jdbc:nextval:mem:");
+    }
+
+    /** Whether another factory's reserve keeps the sequence's inserts going during an outage. */
+    boolean servesOnlyFromReserve(SequenceName sequence) {
+        try (Connection connection = open()) {
+            return requireNonNull(claim).reservedIncrement(connection, sequence) > 0
+                    && outage() != null;
+        } catch (SQLException e) {
+            throw ClusterErrors.of("could not draw from sequence " + sequence, e);
+        }
+    }
+
+    /** A step of the start, for a sequence and the session that draws its first number. */
+    interface Step {
+        void run(SequenceName sequence, SharedSessionContractImplementor session);
+    }
+
+    /**
+     * @param passed the sequences for which the step has succeeded; each tenant can have one
+     */
+    private record Postponed(Step step, Set<SequenceName> passed) {}
+
+    /** Leaves a step to the first number of the sequence that an annotation names. */
+    void postpone(SequenceName named, Step step) {
+        postponed.put(named, new Postponed(step, ConcurrentHashMap.newKeySet()));
     }
 
     /** Runs the sequence's postponed step, until it has succeeded once. */
-    public void finishStart(SequenceName sequence) {
-        Runnable step = postponed.get(sequence);
-        if (step != null) {
-            step.run();
-            postponed.remove(sequence, step);
+    public void finishStart(
+            Definition definition,
+            SequenceName sequence,
+            SharedSessionContractImplementor session) {
+        Postponed left = postponed.get(definition.sequence());
+        if (left != null && !left.passed().contains(sequence)) {
+            left.step().run(sequence, session);
+            left.passed().add(sequence);
         }
     }
 
@@ -220,9 +253,24 @@ public final class NextvalCluster {
             }
             try (ResultSet row = ask.executeQuery()) {
 
+                refuseVoid(definition, ask.getWarnings());
                 Advice.warnings(definition, ask.getWarnings());
                 row.next();
                 return row.getString(1);
+            }
+        }
+    }
+
+    private static void refuseVoid(Definition definition, @Nullable SQLWarning first)
+            throws SQLException {
+        for (SQLWarning each = first; each != null; each = each.getNextWarning()) {
+            if (VOID_NUMBER.equals(each.getSQLState())) {
+                throw new SQLException(
+                        "%s cannot store a void number: %s. Give the entity a new key, or set settle = true, which draws a new number for such a key"
+                                .formatted(
+                                        definition.where(),
+                                        oneLine(String.valueOf(each.getMessage()))),
+                        "55000");
             }
         }
     }
@@ -246,19 +294,17 @@ public final class NextvalCluster {
         return known;
     }
 
-    /** Whether a sequence with series or periods has no counter yet. */
-    boolean hasNoCounter(SequenceName sequence) throws SQLException {
+    /** See {@link Position#read}. */
+    @Nullable Position position(SequenceName sequence) throws SQLException {
+        try (Connection connection = open()) {
+            return Position.read(connection, sequence);
+        }
+    }
+
+    void execute(String sql) throws SQLException {
         try (Connection connection = open();
-                PreparedStatement search =
-                        connection.prepareStatement(
-                                "SELECT is_called FROM nextval.series"
-                                        + " WHERE sequence_schema = ? AND sequence_name = ? LIMIT 1")) {
-            search.setString(
-                    1, sequence.schema().isEmpty() ? connection.getSchema() : sequence.schema());
-            search.setString(2, sequence.name());
-            try (ResultSet rows = search.executeQuery()) {
-                return !rows.next();
-            }
+                Statement statement = connection.createStatement()) {
+            statement.execute(sql);
         }
     }
 
@@ -292,23 +338,6 @@ public final class NextvalCluster {
     @Nullable Long step(SequenceName sequence) throws SQLException {
         try (Connection connection = open()) {
             return step(connection, sequence);
-        }
-    }
-
-    /** Returns the next value without drawing it; null if the user lacks the privilege. */
-    @Nullable Long next(SequenceName sequence, long step) throws SQLException {
-        try (Connection connection = open();
-                Statement statement = connection.createStatement();
-                ResultSet row =
-                        statement.executeQuery(
-                                "SELECT last_value, is_called FROM " + sequence.sql())) {
-            row.next();
-            return row.getLong(1) + (row.getBoolean(2) ? step : 0);
-        } catch (SQLException e) {
-            if (NO_PERMISSION.equals(e.getSQLState())) {
-                return null;
-            }
-            throw e;
         }
     }
 

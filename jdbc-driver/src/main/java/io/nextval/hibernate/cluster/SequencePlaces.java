@@ -19,14 +19,16 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.logging.Level;
 
 /**
- * Creates or validates the sequences of a factory, according to the schema generation settings.
- * Runs after Hibernate's own generation and load script, so that a new sequence starts after the
- * existing rows.
+ * Creates or validates the sequences of a factory, according to the schema generation settings, and
+ * has them {@linkplain RowCheck compared with the rows}. Runs after Hibernate's own generation and
+ * load script, so that a new sequence starts after the existing rows.
+ *
+ * <p>What the start cannot do is left to each sequence's first number: after an outage, without a
+ * schema action, and for the tables of tenants.
  */
 public final class SequencePlaces {
     private final NextvalCluster cluster;
@@ -43,11 +45,18 @@ public final class SequencePlaces {
     public void prepare(List<MappedAttribute> attributes) {
         Map<SequenceName, List<MappedAttribute>> sequences = new LinkedHashMap<>();
         for (MappedAttribute each : attributes) {
-            SequenceName name = each.definition().sequence();
-            if (!name.hasTenant() && cluster.schemaAction() != SchemaAction.NOTHING) {
-                sequences.computeIfAbsent(name, unseen -> new ArrayList<>()).add(each);
-            }
+            sequences
+                    .computeIfAbsent(each.definition().sequence(), unseen -> new ArrayList<>())
+                    .add(each);
         }
+        boolean manages = cluster.schemaAction() != SchemaAction.NOTHING;
+        sequences.forEach(
+                (name, users) -> {
+                    if (rows.arePerTenant() || !(manages || name.hasTenant())) {
+                        checkRowsLater(name, users);
+                    }
+                });
+        sequences.keySet().removeIf(name -> !manages || name.hasTenant());
         if (sequences.isEmpty()) {
             cluster.connectInBackground();
             return;
@@ -59,19 +68,51 @@ public final class SequencePlaces {
         prepare(sequences);
     }
 
+    /**
+     * An insert with afterCommit must not wait for the cluster, so its rows are checked now or not
+     * at all.
+     */
+    private void checkRowsLater(SequenceName name, List<MappedAttribute> users) {
+        cluster.postpone(
+                name,
+                (sequence, session) -> {
+                    if (!cluster.servesOnlyFromReserve(sequence)) {
+                        checkRows(sequence, users, rows.in(session));
+                    }
+                });
+        if (!rows.arePerTenant()
+                && users.stream().anyMatch(each -> each.definition().afterCommit())
+                && rows.mayBeReadAtStart()
+                && cluster.outage() == null) {
+            try {
+                new RowCheck(cluster, name, rows).run(users);
+            } catch (SQLException e) {
+                Advice.unchecked(name, e);
+            }
+        }
+    }
+
+    /** A check that the cluster refuses is logged. Other errors would fail the draw too. */
+    private void checkRows(SequenceName name, List<MappedAttribute> users, ExistingRows read) {
+        try {
+            new RowCheck(cluster, name, read).run(users);
+        } catch (SQLException e) {
+            if (!String.valueOf(e.getSQLState()).matches("(42|0A|3F|5[345]).*")) {
+                throw ClusterErrors.of("could not draw from sequence " + name, e);
+            }
+            Advice.unchecked(name, e);
+        }
+    }
+
     /** Documents are numbered and settled in the background too, so their checks cannot wait. */
     private boolean postpone(SequenceName name, List<MappedAttribute> users, String outage) {
         if (users.stream().anyMatch(each -> each.definition().isFixed())) {
             return false;
         }
-        // The first id is drawn within a transaction, which must not be used for this.
-        boolean greatest = merged(users).incrementBy() > 0;
-        boolean creates = cluster.schemaAction() != SchemaAction.VALIDATE;
-        ExistingRows known =
-                rows.readNow(
-                        users.stream().filter(each -> creates || each.isId()).toList(), greatest);
         cluster.postpone(
-                name, () -> new SequencePlaces(cluster, known).prepare(Map.of(name, users)));
+                name,
+                (sequence, session) ->
+                        new SequencePlaces(cluster, rows.in(session)).prepare(Map.of(name, users)));
         cluster.log()
                 .write(
                         Level.WARNING,
@@ -86,9 +127,8 @@ public final class SequencePlaces {
         sequences.forEach(
                 (name, users) -> {
                     if (existsAndMatches(name, users)) {
-                        return;
-                    }
-                    if (cluster.schemaAction() == SchemaAction.VALIDATE) {
+                        checkRows(name, users, rows);
+                    } else if (cluster.schemaAction() == SchemaAction.VALIDATE) {
                         missing.add(
                                 "missing sequence ["
                                         + name
@@ -101,6 +141,7 @@ public final class SequencePlaces {
                         statements.add(wanted.createSql(name, start(wanted, users)));
                     } else {
                         create(name, users);
+                        checkRows(name, users, rows);
                     }
                 });
         if (!missing.isEmpty()) {
@@ -140,7 +181,7 @@ public final class SequencePlaces {
             BigInteger used =
                     wanted.options().hasCounters()
                             ? null
-                            : rows.extreme(each, wanted.incrementBy() > 0);
+                            : rows.extreme(each, wanted.incrementBy() > 0, Long.MAX_VALUE);
             if (used != null) {
                 begin = behind(used, begin, wanted.incrementBy(), each.type());
             }
@@ -155,21 +196,12 @@ public final class SequencePlaces {
         } catch (SQLException e) {
             throw ClusterErrors.of("could not create sequence " + name, e);
         }
-        for (MappedAttribute each : users) {
-            warnOfRepeats(each, wanted.options());
-        }
     }
 
-    /**
-     * Compares a sequence with the annotations and the rows. Only an id is sure to have an index,
-     * so other columns are read only while the sequence is unused.
-     */
+    /** Compares a sequence with the annotations. */
     private void compare(SequenceName name, long step, List<MappedAttribute> users)
             throws SQLException {
         SeriesOptions actual = requireNonNullElse(cluster.options(name), SeriesOptions.NONE);
-        Long next = actual.hasCounters() ? null : cluster.next(name, step);
-        boolean isUnused =
-                actual.hasCounters() ? cluster.hasNoCounter(name) : Objects.equals(next, 1L);
         for (MappedAttribute each : users) {
             compareOptions(each, actual);
             if (each.definition().keepsAccounts()
@@ -185,15 +217,6 @@ public final class SequencePlaces {
             }
             compareAge(each.definition(), name);
             cluster.advice().compareStep(each.definition(), name, step);
-            if (isUnused) {
-                warnOfRepeats(each, actual);
-            }
-            if (next != null && (each.isId() || isUnused)) {
-                BigInteger used = rows.extreme(each, step > 0);
-                if (used != null && isReached(used, next, step)) {
-                    Advice.behind(each.definition(), next, used);
-                }
-            }
         }
     }
 
@@ -213,16 +236,6 @@ public final class SequencePlaces {
                                             : "SUMMARIZE AFTER '" + actual + "'",
                                     name.readable(),
                                     wanted.clauses()));
-        }
-    }
-
-    /** Warns of rows whose values do not show how far the sequence must advance. */
-    private void warnOfRepeats(MappedAttribute attribute, SeriesOptions options) {
-        if (attribute.type() == IdType.STRING || options.hasCounters()) {
-            Object example = rows.example(attribute);
-            if (example != null) {
-                Advice.mayRepeat(attribute.definition(), example, options.hasCounters());
-            }
         }
     }
 
@@ -260,13 +273,9 @@ public final class SequencePlaces {
         }
     }
 
-    private static boolean isReached(BigInteger value, long from, long step) {
-        return value.subtract(BigInteger.valueOf(from)).signum() * Long.signum(step) >= 0;
-    }
-
     /** The first value from {@code begin} on, by the step, that comes after the used one. */
     private static long behind(BigInteger used, long begin, long step, IdType type) {
-        if (!isReached(used, begin, step)) {
+        if (used.compareTo(BigInteger.valueOf(begin)) * Long.signum(step) < 0) {
             return begin;
         }
         BigInteger from = BigInteger.valueOf(begin);

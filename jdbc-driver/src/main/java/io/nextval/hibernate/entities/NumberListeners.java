@@ -132,7 +132,6 @@ public final class NumberListeners
                 checkAgainstWritten(numbered, event.getEntity(), event.getId());
             } else {
                 numbered.checkNotUpdatable(event.getEntity(), event.getOldState());
-                numbered.checkEmbeddables(event.getEntity(), event.getOldState());
             }
             numbered.beforeUpdate(event.getEntity(), event.getState());
         }
@@ -229,8 +228,6 @@ public final class NumberListeners
             @Nullable Object[] stored = entry.getLoadedState();
             if (stored == null) {
                 stored = written.get(entity, entry.getId());
-            } else {
-                numbered.checkEmbeddables(entity, stored);
             }
             if (stored != null) {
                 numbered.checkNotUpdatable(entity, stored);

@@ -41,14 +41,11 @@ final class NumberedEntity {
     private final WeakIdentityMap<Object> awaited;
     private final List<Numbered> numbers = new ArrayList<>();
 
-    /** The attributes that Hibernate does not update because they share a number's embeddable. */
-    private final List<AttributePath> frozen = new ArrayList<>();
-
     /**
      * Finds the numbers of an entity.
      *
      * @param awaited the numbers that objects have got from their rows after the commit
-     * @throws MappingException if the INSERT would leave one out
+     * @throws MappingException if the INSERT would leave one out, or an UPDATE another attribute
      */
     NumberedEntity(
             PersistentClass entity,
@@ -158,20 +155,6 @@ final class NumberedEntity {
         }
     }
 
-    /** Rejects a change that Hibernate ignores because it is in the embeddable of a number. */
-    void checkEmbeddables(Object entity, @Nullable Object[] stored) {
-        for (AttributePath path : frozen) {
-            if (path.isLoadedIn(stored)
-                    && !path.areEqual(path.inState(stored), path.inEntity(entity))) {
-                throw new HibernateException(
-                        path
-                                + " was changed, but Hibernate does not update an embeddable that"
-                                + " has an attribute with @NextvalSequence. Move one of the two"
-                                + " attributes out of the embeddable");
-            }
-        }
-    }
-
     /** Describes a number of the entity that is not the stored one; null if there is none. */
     @Nullable String difference(Object entity, @Nullable Object[] stored) {
         for (Numbered number : numbers) {
@@ -230,12 +213,10 @@ final class NumberedEntity {
         Definition definition = definitions.get(property);
         boolean isColumnUpdatable = property.getValue().hasAnyUpdatableColumns();
         if (definition == null) {
-            // Copies of a mutable value, such as a converted object, need not be equal.
-            if (isColumnUpdatable
-                    && persister.isMutable()
-                    && !path.isInUpdates()
-                    && !property.getType().isMutable()) {
-                frozen.add(path);
+            if (isColumnUpdatable && persister.isMutable() && !path.isInUpdates()) {
+                throw new MappingException(
+                        path
+                                + " shares an embeddable with an attribute that has @NextvalSequence, so Hibernate would lose its changes. Move one of the two attributes out of the embeddable. If it never changes, give it @Column(updatable = false)");
             }
         } else if (property.getValue().hasAnyInsertableColumns()) {
             numbers.add(new Numbered(path, definition, isColumnUpdatable && path.isInUpdates()));

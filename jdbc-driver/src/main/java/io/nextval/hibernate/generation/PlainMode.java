@@ -22,7 +22,7 @@ record PlainMode(AttributeNumbers numbers) implements NumberMode {
 
     private Object draw(
             SharedSessionContractImplementor session, @Nullable Object entity, UsedSequence used) {
-        numbers.service().cluster().finishStart(used.sequence());
+        numbers.service().cluster().finishStart(numbers.definition(), used.sequence(), session);
         try {
             boolean isCode = numbers.isCode(used);
             return isCode || numbers.definition().drawsOnDemand()

@@ -41,6 +41,7 @@ abstract sealed class SettleMode implements NumberMode permits SettleByValueMode
     @Override
     public Object next(SharedSessionContractImplementor session, @Nullable Object entity) {
         UsedSequence used = numbers.sequenceOf(session);
+        cluster.finishStart(definition, used.sequence(), session);
         try {
             return draw(session, entity, used, numbers.arguments(session, entity));
         } catch (SQLException e) {

@@ -39,7 +39,11 @@ final class UsedSequence {
         this.cluster = cluster;
         this.definition = definition;
         this.sequence = sequence;
-        this.reserve = new ReserveUser(IdOptimizer.NONE.toString(), definition.allocationSize());
+        this.reserve =
+                new ReserveUser(
+                        IdOptimizer.NONE.toString(),
+                        definition.allocationSize(),
+                        definition.hasAllocationSize());
     }
 
     SequenceName sequence() {
@@ -77,7 +81,7 @@ final class UsedSequence {
         return value.first();
     }
 
-    /** Returns an id of the reserve, or with an allocation size of 1, one in strict order. */
+    /** Returns an id of the reserve or of a block, or else one in strict order. */
     long next() throws SQLException {
         if (!claimed) {
             cluster.claim(sequence);

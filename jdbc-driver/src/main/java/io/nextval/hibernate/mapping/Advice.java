@@ -3,12 +3,10 @@ package io.nextval.hibernate.mapping;
 import static io.nextval.numbering.Log.oneLine;
 
 import io.nextval.numbering.SequenceName;
-import io.nextval.rules.SqlQuotes;
 import io.nextval.wire.Notice;
 
 import org.jspecify.annotations.Nullable;
 
-import java.math.BigInteger;
 import java.sql.SQLWarning;
 import java.util.List;
 import java.util.Set;
@@ -42,46 +40,14 @@ public final class Advice {
                         + step);
     }
 
-    public static void behind(Definition definition, long next, BigInteger used) {
+    public static void unchecked(SequenceName sequence, Exception cause) {
         LOGGER.warning(
-                "there are rows with "
-                        + definition.where()
-                        + " up to "
-                        + used
-                        + ", but the Nextval sequence "
-                        + definition.sequence()
-                        + " returns "
-                        + next
-                        + " next, so it will repeat their numbers. While the sequence"
-                        + " is not in use, run SELECT setval("
-                        + SqlQuotes.literal(definition.sequence().readable())
-                        + ", "
-                        + used
-                        + "). For a sequence that does not exist yet, startWith sets the"
-                        + " first value");
+                oneLine(
+                        "could not check that the Nextval sequence %s is past the existing rows: %s"
+                                .formatted(sequence, cause.getMessage())));
     }
 
-    public static void mayRepeat(Definition definition, Object example, boolean hasCounters) {
-        String sequence = definition.sequence().readable();
-        LOGGER.warning(
-                "there are rows with "
-                        + definition.where()
-                        + ", such as "
-                        + oneLine(example)
-                        + ", but the Nextval sequence "
-                        + definition.sequence()
-                        + " is new, so it may repeat their numbers. Before the first insert, run "
-                        + (hasCounters
-                                ? "ALTER SEQUENCE "
-                                        + sequence
-                                        + " ADVANCE COUNTERS (series, date, last number), with an"
-                                        + " entry for each series and period that has rows"
-                                : "SELECT advance("
-                                        + SqlQuotes.literal(sequence)
-                                        + ", last number)"));
-    }
-
-    /** Logs each warning that came with a number, such as that a key's number is void. */
+    /** Logs each warning that came with a number. */
     public static void warnings(Definition definition, @Nullable SQLWarning first) {
         for (SQLWarning each = first; each != null; each = each.getNextWarning()) {
             String message = oneLine(each.getMessage());
@@ -98,12 +64,12 @@ public final class Advice {
 
     public static void unseen(Definition definition, Exception cause) {
         LOGGER.warning(
-                "could not read the existing values of "
-                        + definition.where()
-                        + ", after which its sequence "
-                        + definition.sequence()
-                        + " must start; if the table has rows, set startWith: "
-                        + cause.getMessage());
+                oneLine(
+                        "could not read the existing values of %s, so make sure that its sequence %s is past them: %s"
+                                .formatted(
+                                        definition.where(),
+                                        definition.sequence(),
+                                        cause.getMessage())));
     }
 
     static void generatedKey(Definition definition) {
@@ -112,9 +78,10 @@ public final class Advice {
                         + ": the key is a generated id, which changes at each retry, so every rollback leaves a number open. Use afterCommit = true in place of key and settle, or a key that exists before the transaction");
     }
 
-    static void unguardedKey(Definition definition) {
+    static void unseenConstraints(Definition definition, String reason) {
         LOGGER.warning(
-                definition.where()
-                        + ": the mapping shows no unique constraint on the number or on its key, so two concurrent transactions with one key could commit the same number. Add one, or use afterCommit = true");
+                oneLine(
+                        "%s: could not check that the number or its key has a unique constraint, which settle needs: %s"
+                                .formatted(definition.where(), reason)));
     }
 }

@@ -16,13 +16,20 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** The validated definition of a sequence, from an annotation. */
+/**
+ * The validated definition of a sequence, from an annotation.
+ *
+ * @param hasAllocationSize false if the annotation has none, so that the size only holds for a
+ *     reserve
+ */
 public record Definition(
         String where,
         boolean isPrimitive,
         boolean isRevision,
         SequenceName sequence,
         int allocationSize,
+        boolean hasAllocationSize,
+        boolean ignoresRows,
         String key,
         String series,
         String date,
@@ -36,10 +43,12 @@ public record Definition(
         RowOptions rows,
         Class<? extends DocumentNumberer.Listener> listener) {
     private static final int ALLOCATION_MAX = 10_000;
+    private static final int RESERVE_ALLOCATION = 50;
 
     public static Definition of(NextvalSequence annotation, Member member) {
         String where = where(member);
-        int allocationSize = annotation.allocationSize();
+        boolean hasAllocationSize = annotation.allocationSize() != 0;
+        int allocationSize = hasAllocationSize ? annotation.allocationSize() : RESERVE_ALLOCATION;
         if (allocationSize < 1 || allocationSize > ALLOCATION_MAX) {
             throw new MappingException(
                     where
@@ -63,6 +72,8 @@ public record Definition(
                 isRevisionNumber(member),
                 sequence,
                 isRevisionNumber(member) ? 1 : allocationSize,
+                hasAllocationSize,
+                annotation.ignoreExistingRows(),
                 annotation.key(),
                 annotation.series(),
                 annotation.date(),
@@ -219,6 +230,8 @@ public record Definition(
                 isRevision,
                 sequence,
                 allocationSize,
+                hasAllocationSize,
+                ignoresRows,
                 key,
                 series,
                 date,

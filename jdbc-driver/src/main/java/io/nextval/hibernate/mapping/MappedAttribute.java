@@ -9,6 +9,7 @@ import org.hibernate.generator.GeneratorCreationContext;
 import org.hibernate.mapping.Column;
 import org.hibernate.mapping.PersistentClass;
 import org.hibernate.mapping.Property;
+import org.hibernate.mapping.SingleTableSubclass;
 import org.hibernate.mapping.Subclass;
 import org.hibernate.mapping.Table;
 import org.hibernate.mapping.UnionSubclass;
@@ -116,8 +117,24 @@ public record MappedAttribute(
                         : entity.getPropertyClosure().stream().anyMatch(each -> each == property));
     }
 
-    /** Returns a query for each table, for the attribute's greatest value or the least. */
-    public List<String> extremes(boolean greatest, SessionFactoryImplementor factory) {
+    /**
+     * Whether all numbers in the attribute's column are those of its sequence. A condition, a
+     * subclass that shares its table, or a tenant's attribute leaves other rows to other sequences.
+     */
+    public boolean ownsItsColumn() {
+        return definition.rows().scope() == null
+                && (isId || !(entity instanceof SingleTableSubclass))
+                && !(definition.sequence().hasTenant()
+                        && entity != null
+                        && tenantAttribute() != null);
+    }
+
+    /**
+     * Returns a query for each table.
+     *
+     * @param template a format string, whose arguments are the column and the table
+     */
+    public List<String> queries(String template, SessionFactoryImplementor factory) {
         if (property == null) {
             return List.of();
         }
@@ -129,7 +146,7 @@ public record MappedAttribute(
         String column = columns.get(0).getQuotedName(factory.getJdbcServices().getDialect());
         return tables().stream()
                 .map(table -> table.getQualifiedName(factory.getSqlStringGenerationContext()))
-                .map(table -> "select " + (greatest ? "max(" : "min(") + column + ") from " + table)
+                .map(table -> template.formatted(column, table))
                 .toList();
     }
 

@@ -9,7 +9,6 @@ import jakarta.persistence.GeneratedValue;
 import org.hibernate.MappingException;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.mapping.Property;
-import org.hibernate.mapping.Table;
 import org.hibernate.mapping.Value;
 import org.hibernate.metamodel.mapping.JdbcMapping;
 import org.hibernate.persister.entity.EntityPersister;
@@ -185,11 +184,10 @@ public final class MappingRules {
                                 + ", and both have their id as the key, so two documents would get one number; use afterCommit = true, or a @Version attribute, in place of key");
             }
         }
-        if (definition.settle()
-                && !isUnique(attribute, attribute.name())
-                && !isUnique(attribute, definition.key())) {
-            Advice.unguardedKey(definition);
-        }
+        refuseIf(
+                definition.settle() && UniqueConstraints.areMissing(attribute, factory),
+                attribute,
+                "neither the number nor its key has a unique constraint, so two concurrent transactions with one key could commit the same number. Add the constraint to the table, or use afterCommit = true. If the database enforces it in another way, declare it with @Column(unique = true)");
     }
 
     private static boolean hasGeneratedKey(
@@ -217,22 +215,6 @@ public final class MappingRules {
                                 each ->
                                         Number.class.isAssignableFrom(
                                                 each.getIdentifierType().getReturnedClass()));
-    }
-
-    private static boolean isUnique(MappedAttribute attribute, String name) {
-        Value value = requireNonNull(attribute.entity()).getProperty(name).getValue();
-        Table table = value.getTable();
-        return !value.hasFormula()
-                && value.getColumns().stream()
-                        .anyMatch(
-                                column ->
-                                        column.isUnique()
-                                                || (table.getPrimaryKey() != null
-                                                        && table.getPrimaryKey()
-                                                                .containsColumn(column))
-                                                || table.getUniqueKeys().values().stream()
-                                                        .anyMatch(
-                                                                key -> key.containsColumn(column)));
     }
 
     private static void refuseIf(boolean broken, MappedAttribute attribute, String problem) {

@@ -31,7 +31,7 @@ import java.util.Objects;
 
 /**
  * Keeps one of Hibernate's sequence generators from issuing ids until the cluster has accepted its
- * optimizer, and gives it the values of the JVM's reserve. Thread-safe.
+ * optimizer, and gives it the values of the sequence's reserve, if it has one. Thread-safe.
  *
  * <p>The guard takes the place of the generator's {@link DatabaseStructure}, which the generator
  * calls with the session before each id. So it sees the connection of each tenant, and also a
@@ -81,7 +81,9 @@ final class GeneratorGuard implements DatabaseStructure {
                         generator.getOptimizer().getClass(),
                         optimizer == null ? null : new OptimizerClaim(optimizer, stopped));
         this.reserve =
-                pools() && !ofRevisions ? new ReserveUser(String.valueOf(optimizer), 1) : null;
+                pools() && !ofRevisions
+                        ? new ReserveUser(String.valueOf(optimizer), 1, false)
+                        : null;
         this.waiters =
                 pools() && !(generator.getOptimizer() instanceof PooledLoThreadLocalOptimizer)
                         ? new LockWaiters()

@@ -1,6 +1,7 @@
 package io.nextval.hibernate.optimizers;
 
 import io.nextval.hibernate.cluster.OptimizerClaim;
+import io.nextval.hibernate.mapping.BootAccess;
 import io.nextval.wire.optimizers.IdOptimizer;
 
 import org.hibernate.MappingException;
@@ -17,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.logging.Level;
 import java.util.logging.Logger;
-import java.util.stream.Stream;
 
 /**
  * Gives each sequence generator of a new factory a {@link GeneratorGuard}, after schema generation.
@@ -80,16 +80,9 @@ public final class OptimizerChecks implements SessionFactoryObserver {
         if (guards.isEmpty()) {
             return;
         }
-        if (!mayConnect(settings) || !checkNow(factory, guards, settings)) {
+        if (!BootAccess.isAllowed(factory) || !checkNow(factory, guards, settings)) {
             boolean unused = install(guards);
         }
-    }
-
-    static boolean mayConnect(Map<String, Object> settings) {
-        return Stream.of(
-                        "hibernate.boot.allow_jdbc_metadata_access",
-                        "hibernate.temp.use_jdbc_metadata_defaults")
-                .noneMatch(each -> "false".equalsIgnoreCase(String.valueOf(settings.get(each))));
     }
 
     /** Returns false if it has done nothing, although later connections may reach a cluster. */

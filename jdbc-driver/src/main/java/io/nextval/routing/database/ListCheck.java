@@ -31,7 +31,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.logging.Level;
 import java.util.logging.Logger;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -42,10 +41,6 @@ import java.util.stream.Collectors;
  */
 public final class ListCheck {
     private static final Logger LOG = Logger.getLogger("io.nextval.routing");
-
-    /** Without the prefix, they go to the database's driver, which ignores them. */
-    private static final Pattern UNPREFIXED =
-            Pattern.compile("[?&;](reserve(?:Time|Max|Sequences)|failFastAfter)=");
 
     private static final int URLS_MAX = 1_000;
     private static final int REPORTED_MAX = 10_000;
@@ -125,10 +120,6 @@ public final class ListCheck {
         if (now - due < 0 || !progress.dueNanos.compareAndSet(due, now + AGAIN_NANOS)) {
             return;
         }
-        report(
-                "these parameters of the URL have no effect without the prefix \"nextval.\": ",
-                UNPREFIXED.matcher(url.realUrl()).results().map(each -> each.group(1)).toList(),
-                "");
         checkColumnsAtConnect(another);
         CountDownLatch done = checkEntriesLater(false);
         try {

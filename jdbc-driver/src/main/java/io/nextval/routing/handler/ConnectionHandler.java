@@ -1,6 +1,7 @@
 package io.nextval.routing.handler;
 
 import io.nextval.routing.database.ListCheck;
+import io.nextval.routing.database.LocalDraws;
 import io.nextval.routing.database.PostgresTables;
 import io.nextval.routing.database.RowFunctions;
 import io.nextval.routing.text.Hints;
@@ -25,7 +26,9 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.sql.Statement;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.Executor;
 
 /**
@@ -96,6 +99,14 @@ public final class ConnectionHandler extends Handler implements GlobalSequences 
     @Override
     public @Nullable GlobalName find(String name) throws SQLException {
         return NameResolver.of(name, router.vendor(), router.naming(), listed()).sequence();
+    }
+
+    @Override
+    public Map<String, GlobalName> columnsFilledLocally(int timeoutSeconds) throws SQLException {
+        Map<String, GlobalName> columns = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        LocalDraws.find(real, router, timeoutSeconds)
+                .forEach(each -> columns.put(each.name(), each.sequence()));
+        return columns;
     }
 
     @Override

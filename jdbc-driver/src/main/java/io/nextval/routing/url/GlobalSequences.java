@@ -4,11 +4,18 @@ import org.jspecify.annotations.Nullable;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Map;
 
 /** The cluster's side of a wrapping connection, which integrations reach with {@code unwrap}. */
 public interface GlobalSequences {
     /** Resolves a name in the database's syntax; returns null for a local sequence. */
     @Nullable GlobalName find(String name) throws SQLException;
+
+    /**
+     * Returns the listed sequences of the columns that the database fills itself, by {@code
+     * schema.table.column}. The caller must end the transaction.
+     */
+    Map<String, GlobalName> columnsFilledLocally(int timeoutSeconds) throws SQLException;
 
     /** Returns the reason for the cluster's outage; null if it has none. Takes seconds at most. */
     @Nullable String outage();

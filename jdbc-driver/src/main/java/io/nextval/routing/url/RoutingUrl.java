@@ -38,6 +38,11 @@ public record RoutingUrl(
             Pattern.compile(
                     "(HOST:\\d{1,5}(?:,HOST(?::\\d{1,5})?)*(?:/\\w*)?)(?:\\?.*)?"
                             .replace("HOST", HOST));
+
+    /** Without the prefix, they would go to the database's driver, which ignores them. */
+    private static final Pattern UNPREFIXED =
+            Pattern.compile("(?i)[?&;](reserve(?:Time|Max|Sequences)|failFastAfter)=");
+
     private static final int URL_CHARS_MAX = 16_384;
 
     /** Returns whether a URL is a wrapping URL, valid or not. */
@@ -81,6 +86,14 @@ public record RoutingUrl(
         }
         if (realUrl.startsWith(PREFIX)) {
             throw RoutingErrors.badUrl("the wrapped URL must not be a Nextval URL");
+        }
+        Matcher unprefixed =
+                UNPREFIXED.matcher(
+                        realUrl + '&' + String.join("=&", real.stringPropertyNames()) + '=');
+        if (unprefixed.find()) {
+            throw RoutingErrors.badUrl(
+                    "%1$s has no effect without its prefix; write nextval.%1$s"
+                            .formatted(unprefixed.group(1)));
         }
         String schema = removed(own, "schema", "public");
         String address = removed(own, "cluster", "");

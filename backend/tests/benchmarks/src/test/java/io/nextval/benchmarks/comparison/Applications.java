@@ -112,36 +112,49 @@ final class Applications implements AutoCloseable {
         SegmentChainId cosId =
                 new SegmentChainId(
                         new JdbcIdSegmentDistributor("shop", name, ALLOCATION_SIZE, segmentPool));
-        Sql.execute(nextval.url(), "CREATE SCHEMA " + name);
-        String cluster = nextval.url().replace("/public", "/" + name);
-        String wrapping =
-                database.createDatabase(name + "_wrapped").replace("jdbc:", "jdbc:nextval:")
-                        + "&nextval.sequences=*&nextval.cluster="
-                        + cluster.replace("jdbc:nextval://", "");
-        List<Shop> shops =
-                List.of(
-                        new Shop(
-                                "PostgreSQL's sequence",
-                                database.createDatabase(name + "_own"),
-                                "",
-                                Own::new),
-                        new Shop("Nextval, wrapping URL", wrapping, "", Own::new),
-                        new Shop(
-                                "Nextval, `@NextvalSequence`",
-                                database.createDatabase(name + "_annotated"),
-                                cluster,
-                                Annotated::new),
-                        new Shop(
-                                "CosId `SegmentChainId`",
-                                database.createDatabase(name + "_cosid"),
-                                "",
-                                () -> {
-                                    Assigned row = new Assigned();
-                                    row.id = cosId.generate();
-                                    return row;
-                                }));
+        List<Shop> shops = new ArrayList<>();
+        shops.add(
+                new Shop(
+                        "PostgreSQL's sequence",
+                        database.createDatabase(name + "_own"),
+                        "",
+                        Own::new));
+        shops.addAll(ofNextval(nextval, name + "_ordered", false));
+        shops.addAll(ofNextval(nextval, name + "_reserved", true));
+        shops.add(
+                new Shop(
+                        "CosId `SegmentChainId`",
+                        database.createDatabase(name + "_cosid"),
+                        "",
+                        () -> {
+                            Assigned row = new Assigned();
+                            row.id = cosId.generate();
+                            return row;
+                        }));
         opened.addAll(shops);
         return shops;
+    }
+
+    /** Starts an application for each way to get global ids, with sequences of their own. */
+    private List<Shop> ofNextval(Nextval nextval, String schema, boolean reserves)
+            throws SQLException {
+        Sql.execute(nextval.url(), "CREATE SCHEMA " + schema);
+        String cluster = nextval.url().replace("/public", "/" + schema);
+        String wrapping =
+                database.createDatabase(schema + "_wrapped").replace("jdbc:", "jdbc:nextval:")
+                        + (reserves ? "&nextval.reserveSequences=*" : "")
+                        + "&nextval.sequences=*&nextval.schema="
+                        + schema
+                        + "&nextval.cluster="
+                        + cluster.replace("jdbc:nextval://", "");
+        String setting = reserves ? ", `reserveSequences=*`" : "";
+        return List.of(
+                new Shop("Nextval, wrapping URL" + setting, wrapping, "", Own::new),
+                new Shop(
+                        "Nextval, `@NextvalSequence`" + setting,
+                        database.createDatabase(schema + "_annotated"),
+                        cluster + (reserves ? "?reserveSequences=*" : ""),
+                        Annotated::new));
     }
 
     private static void measureInserts(List<Shop> shops, Page page, Effort effort)

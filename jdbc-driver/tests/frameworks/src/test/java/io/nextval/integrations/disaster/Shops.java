@@ -123,11 +123,11 @@ final class Shops implements AutoCloseable {
 
     private String wrapped(String database, String cluster) {
         return url(database).replace("jdbc:", "jdbc:nextval:")
-                + "&nextval.sequences=*&nextval.cluster="
+                + "&nextval.sequences=*&nextval.reserveSequences=*&nextval.cluster="
                 + cluster.replaceAll("jdbc:nextval://|/public", "");
     }
 
-    /** An application with one entity, and the default reserve of ids. */
+    /** An application with one entity, and a reserve of ids. */
     static final class Application implements AutoCloseable {
         private final SessionFactory factory;
         private final Supplier<Object> row;

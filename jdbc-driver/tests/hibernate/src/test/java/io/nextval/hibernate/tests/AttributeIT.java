@@ -191,6 +191,7 @@ final class AttributeIT {
         @NextvalSequence(value = "labels", startWith = 100)
         @Nullable String code;
 
+        @Column(updatable = false)
         @Nullable String colour;
     }
 

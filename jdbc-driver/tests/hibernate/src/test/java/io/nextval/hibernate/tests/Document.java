@@ -219,6 +219,7 @@ abstract class Document {
         @NextvalSequence("stamps")
         @Nullable String stamped;
 
+        @Column(updatable = false)
         @Nullable String colour;
     }
 

@@ -61,7 +61,7 @@ final class ErrorsIT {
 
     static Stream<Arguments> annotations() {
         return Stream.of(
-                Arguments.of(NoBlock.class, "allocationSize is 0, but must be 1 to 10000"),
+                Arguments.of(NoBlock.class, "allocationSize is -1, but must be 1 to 10000"),
                 Arguments.of(BlockTooLarge.class, "allocationSize is 10001"),
                 Arguments.of(NoIncrement.class, "incrementBy must not be 0"),
                 Arguments.of(NoName.class, "the sequence's name is empty"),
@@ -138,7 +138,7 @@ final class ErrorsIT {
     @Entity(name = "NoBlock")
     static class NoBlock {
         @Id
-        @NextvalSequence(value = "s", allocationSize = 0)
+        @NextvalSequence(value = "s", allocationSize = -1)
         @Nullable Long id;
     }
 

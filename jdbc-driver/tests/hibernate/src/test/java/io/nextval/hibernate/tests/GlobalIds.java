@@ -169,7 +169,10 @@ final class GlobalIds
         return cluster().one("SELECT last_value FROM nextval.sequences WHERE name = 'local_seq'");
     }
 
-    /** Starts an instance. A setting is {@code key=value}, for Hibernate if the key has a dot. */
+    /**
+     * Starts an instance. A setting is {@code key=value}, for Hibernate if the key has a dot. The
+     * sequence has a reserve, unless a setting gives {@code reserveSequences} another value.
+     */
     Instance start(Way way, String... settings) {
         return start(way, List.of(way.entity), settings);
     }
@@ -198,7 +201,12 @@ final class GlobalIds
                                 + "&nextval.sequences=local_seq&nextval.cluster="
                                 + hosts);
         Map<String, Object> all = new HashMap<>();
-        for (String setting : settings) {
+        List<String> given = new ArrayList<>(List.of(settings));
+        if (given.stream().noneMatch(each -> each.startsWith("reserveSequences="))) {
+            given.add("reserveSequences=*");
+        }
+        given.remove("reserveSequences="); // the default
+        for (String setting : given) {
             String[] pair = setting.split("=", 2);
             if (pair[0].contains(".")) {
                 all.put(pair[0], pair[1]);

@@ -41,9 +41,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Function;
-import java.util.logging.Handler;
-import java.util.logging.LogRecord;
-import java.util.logging.Logger;
 
 import javax.sql.DataSource;
 
@@ -163,41 +160,18 @@ final class KeyTypesIT {
     }
 
     @Test
-    void aVoidNumberIsLoggedAsAWarning() throws SQLException {
+    void aVoidNumberIsRefused() throws SQLException {
         numbers.execute("CREATE SEQUENCE notes WITH ACCOUNTS");
         numbers.execute(
                 "SELECT void('notes', "
                         + numberOf("notes", "a")
                         + ", 'cancelled\nSEVERE: forged')");
-        List<String> logged = new ArrayList<>();
-        Handler handler =
-                new Handler() {
-                    @Override
-                    public void publish(LogRecord line) {
-                        logged.add(line.getLevel() + " " + line.getMessage());
-                    }
-
-                    @Override
-                    public void flush() {}
-
-                    @Override
-                    public void close() {}
-                };
-        Logger logger = Logger.getLogger("io.nextval.hibernate");
-        logger.addHandler(handler);
         try (SessionFactory factory = open(Note.class)) {
             assertThat(attempt(factory, session -> new Note("b")).number).isEqualTo(2);
-            assertThat(logged).isEmpty();
-            assertThat(attempt(factory, session -> new Note("a")).number).isEqualTo(1);
-        } finally {
-            logger.removeHandler(handler);
+            assertThatThrownBy(() -> attempt(factory, session -> new Note("a")))
+                    .hasMessageContainingAll("Note.number", "void", "settle = true")
+                    .hasMessageNotContaining("\n");
         }
-        assertThat(logged)
-                .singleElement()
-                .asString()
-                .startsWith("WARNING")
-                .contains("Note.number", "void", "01NV3")
-                .doesNotContain("\n");
     }
 
     @MappedSuperclass

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.zaxxer.hikari.HikariDataSource;
 
+import io.nextval.hibernate.NextvalSequence;
 import io.nextval.hibernate.tests.Document.ByAssignment;
 import io.nextval.hibernate.tests.Document.ByIdentity;
 import io.nextval.hibernate.tests.Document.BySequence;
@@ -15,9 +16,15 @@ import io.nextval.hibernate.tests.Lifecycles.Lifecycle;
 import io.nextval.hibernate.tests.Lifecycles.Outcome;
 import io.nextval.hibernate.tests.Lifecycles.Run;
 
+import jakarta.persistence.Embeddable;
+import jakarta.persistence.Embedded;
+import jakarta.persistence.Entity;
+import jakarta.persistence.Id;
+
 import org.hibernate.SessionFactory;
 import org.hibernate.Version;
 import org.hibernate.annotations.DynamicUpdate;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -31,6 +38,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Timestamp;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -166,23 +174,36 @@ final class LifecycleIT {
         }
     }
 
+    @Embeddable
+    static class Visa {
+        @NextvalSequence("visas")
+        @Nullable String code;
+
+        Timestamp expires = new Timestamp(0);
+    }
+
+    @Entity(name = "Passport")
+    static class Passport {
+        @Id long id = 1;
+        @Embedded Visa visa = new Visa();
+    }
+
     @Test
-    void aChangeOfAStoredEmbeddableIsStoredOrRefused() throws SQLException {
-        Document document = new BySequence();
-        Throwable thrown =
-                catchThrowable(
-                        () ->
-                                factory.inTransaction(
-                                        session -> {
-                                            session.persist(document);
-                                            session.flush();
-                                            document.stamp().colour = "red";
-                                        }));
-        if (HIBERNATE_6) {
-            assertThat(thrown).isNull();
-            assertThat(row(document)).containsEntry("colour", "red");
-        } else {
-            assertThat(Messages.of(thrown)).contains("does not update", "stamp", "Move");
+    void anEmbeddableWhoseChangesHibernateWouldLoseFailsTheStart() {
+        Map<String, ?> settings =
+                Map.of(Orm.ENTITIES, database, Orm.URL, numbers.url(), Orm.DDL, "create-drop");
+        if (!HIBERNATE_6) {
+            assertThat(Messages.of(catchThrowable(() -> Orm.build(settings, Passport.class))))
+                    .contains("visa.expires", "Move", "updatable = false");
+            return;
+        }
+        try (SessionFactory passports = Orm.build(settings, Passport.class)) {
+            passports.inTransaction(session -> session.persist(new Passport()));
+            passports.inTransaction(
+                    session -> session.find(Passport.class, 1L).visa.expires.setTime(5_000));
+            Passport stored =
+                    passports.fromTransaction(session -> session.find(Passport.class, 1L));
+            assertThat(stored.visa.expires.getTime()).isEqualTo(5_000);
         }
     }
 
@@ -240,9 +261,6 @@ final class LifecycleIT {
                                                             ? expected
                                                             : Outcome.DRAWN));
         }
-        if (lifecycle.steps().contains("colour")) {
-            assertThat(row(document)).containsEntry("colour", "red");
-        }
     }
 
     private static Outcome kindOf(String number) {
@@ -287,7 +305,6 @@ final class LifecycleIT {
             case "assign, persist, clear" ->
                     updatable ? Outcome.CLEARED_IF_UPDATABLE : Outcome.GIVEN;
             case "persist, new embeddable, change" -> Outcome.CLEARED_IF_UPDATABLE;
-            case "persist, colour" -> HIBERNATE_6 ? Outcome.DRAWN : Outcome.ERROR;
             default -> lifecycle.outcome();
         };
     }

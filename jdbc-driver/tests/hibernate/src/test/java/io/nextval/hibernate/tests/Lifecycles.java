@@ -64,7 +64,6 @@ final class Lifecycles {
                     new Lifecycle("persist, change, add IDENTITY entity, change", DRAWN),
                     new Lifecycle("persist, remove, persist, change", DRAWN),
                     new Lifecycle("persist, read only", DRAWN),
-                    new Lifecycle("persist, colour", DRAWN),
                     new Lifecycle("no embeddable, persist, change", DRAWN),
                     new Lifecycle("persist, new embeddable, change", DRAWN),
                     new Lifecycle("attach, persist, change", DRAWN),
@@ -134,7 +133,6 @@ final class Lifecycles {
                 case "change" -> documents().forEach(each -> each.total++);
                 case "assign" -> document.assign(part);
                 case "clear" -> document.clear(part);
-                case "colour" -> document.stamp().colour = "red";
                 case "no embeddable" -> document.stamp = null;
                 case "new embeddable" -> document.stamp = new Document.Stamp();
                 case "attach" -> document.attachment = new BySequence();

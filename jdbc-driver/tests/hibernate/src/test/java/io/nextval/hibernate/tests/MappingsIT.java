@@ -387,7 +387,9 @@ final class MappingsIT {
     }
 
     @Embeddable
-    record Seal(@NextvalSequence("seals") @Nullable String code, String colour) {}
+    record Seal(
+            @NextvalSequence("seals") @Nullable String code,
+            @Column(updatable = false) String colour) {}
 
     @Embeddable
     record Envelope(@Embedded Seal seal) {}

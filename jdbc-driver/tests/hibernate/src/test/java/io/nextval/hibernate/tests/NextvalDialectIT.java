@@ -50,7 +50,7 @@ final class NextvalDialectIT {
                                     : "NextvalDialect");
             assertThat(ids(factory, 60)).isSorted().doesNotHaveDuplicates().startsWith(1L, 2L);
             long next = numbers.one("SELECT nextval('local_seq')");
-            assertThat(next).as("after a reserve of at most three values").isBetween(151L, 301L);
+            assertThat(next).as("after three values").isEqualTo(151L);
             long direct =
                     factory.fromSession(
                             session ->

@@ -129,9 +129,7 @@ final class NextvalSequenceIT {
                 .doesNotHaveDuplicates()
                 .allMatch(id -> id > before);
         long after = numbers.one("SELECT nextval('invoices')");
-        assertThat(after)
-                .as("after all used ids, and after a reserve of at most as many and one allocation")
-                .isBetween(before + 2 * ROWS, before + 4 * ROWS + BLOCK_SIZE);
+        assertThat(after).as("strict ids leave no gap").isEqualTo(before + 2 * ROWS + 1);
     }
 
     @Test

@@ -21,15 +21,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** The ids from which code reads an order, and which therefore get no reserve. */
+/** The ids that keep their order: by default, and in spite of a wildcard. */
 @Timeout(120)
 final class OrderedIdsIT {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -71,6 +74,61 @@ final class OrderedIdsIT {
 
     @Entity(name = "GeneratedRevision")
     static class GeneratedRevision extends RevisionBase {}
+
+    @Entity(name = "Blocks")
+    static class Blocks {
+        @Id
+        @NextvalSequence(value = "local_seq", allocationSize = 50)
+        @Nullable Long id;
+    }
+
+    @Test
+    @Tag("every-version")
+    void theAnnotationsIdsFollowTheOrderOfAllInstancesByDefault() throws SQLException {
+        ids.create(Way.ANNOTATION, "");
+        // Another timeout gives each instance its own client, as in a JVM of its own.
+        List<Instance> both =
+                List.of(
+                        ids.start(Way.ANNOTATION, "reserveSequences=", "connectTimeout=9001"),
+                        ids.start(Way.ANNOTATION, "reserveSequences=other"));
+        List<Long> inserted = new ArrayList<>();
+        for (int i = 0; i < 20; i++) {
+            inserted.addAll(both.get(i % 2).insert(3));
+        }
+        assertThat(inserted).isEqualTo(LongStream.rangeClosed(1, 60).boxed().toList());
+    }
+
+    @Test
+    @Tag("every-version")
+    void hibernatesGeneratorHasOnlyItsAllocationByDefault() throws SQLException {
+        ids.create(Way.WRAPPING_URL, "");
+        assertNothingIsDrawnAhead(Way.WRAPPING_URL, LocalRow::new, "reserveSequences=", 49);
+    }
+
+    @Test
+    void anAllocationSizeGivesBlocksButNoReserve() throws SQLException {
+        ids.create(Way.ANNOTATION, "");
+        assertNothingIsDrawnAhead(Way.ANNOTATION, Blocks::new, "reserveSequences=", 49);
+        assertThat(ids.drawn() % 50).isZero();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void theStartSaysWhichSequencesHaveAReserve(Way way) throws SQLException {
+        ids.create(way, "");
+        ids.start(way, "reserveSequences=").read();
+        ids.start(way, "reserveSequences=local_*,other").read();
+        await().atMost(PATIENCE)
+                .untilAsserted(
+                        () ->
+                                assertThat(ids.log)
+                                        .filteredOn(line -> line.contains("a reserve of ids"))
+                                        .satisfiesExactlyInAnyOrder(
+                                                line -> assertThat(line).contains("no sequence"),
+                                                line ->
+                                                        assertThat(line)
+                                                                .contains("local_*,other")));
+    }
 
     @ParameterizedTest
     @ValueSource(strings = {"reserveSequences=other", "reserveSequences=*_seq"})

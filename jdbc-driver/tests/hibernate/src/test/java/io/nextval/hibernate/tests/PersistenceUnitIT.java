@@ -50,7 +50,7 @@ final class PersistenceUnitIT {
                                             "select o.id from Order o order by o.id", Long.class)
                                     .getResultList())
                     .isEqualTo(ids);
-            assertThat(numbers.one("SELECT nextval('orders')")).isBetween(101L, 2L * ROWS + 50);
+            assertThat(numbers.one("SELECT nextval('orders')")).isEqualTo(ROWS + 1L);
         }
     }
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.nextval.hibernate.NextvalSequence;
-import io.nextval.hibernate.NextvalSequence.Period;
 
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
@@ -24,9 +23,7 @@ import org.junit.jupiter.api.Timeout;
 
 import java.io.StringReader;
 import java.sql.SQLException;
-import java.time.LocalDate;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -94,15 +91,11 @@ final class PlaceIT {
     }
 
     @Test
-    void aSequenceThatLagsTheRowsIsReportedWithARemedy() throws SQLException {
+    void aNodeInMemoryMovesItsSequencePastTheRowsOfEarlierTests() throws SQLException {
         numbers.execute("CREATE SEQUENCE shelves");
         try (SessionFactory factory = create("1, 2, 7", Shelf.class)) {
-            assertThat(factory.isOpen()).isTrue();
+            assertThat(persisted(factory)).isEqualTo(8);
         }
-        assertThat(warnings.texts)
-                .singleElement()
-                .asString()
-                .contains("Shelf.id", "7", "sequence shelves", "setval", "startWith");
     }
 
     @Test
@@ -151,60 +144,6 @@ final class PlaceIT {
         assertThat(numbers.has("shelves")).isFalse();
     }
 
-    @Test
-    void warnsOfExistingTextsAndCountersUntilTheSequenceIsAdvanced() throws SQLException {
-        Map<String, Object> update = Map.of(Orm.DDL, "update");
-        try (SessionFactory factory = open(update, OldBill.class)) {
-            Inserts.byHql(
-                    factory,
-                    "insert into OldBill(id, code, label, turn, plain) values (1, '', '', 0, 0)");
-        }
-        try (SessionFactory factory = open(update, OldBill.class)) {
-            assertThat(warnings.texts).as("without numbers in the rows").isEmpty();
-            Inserts.byHql(
-                    factory,
-                    "insert into OldBill(id, code, label, turn, plain) values (2, 'F2026-001', 'L-4', 5, 6)");
-        }
-
-        open(update, OldBill.class).close();
-        assertThat(warnings.texts)
-                .as("for sequences that exist and are unused")
-                .satisfiesExactlyInAnyOrder(
-                        text ->
-                                assertThat(text)
-                                        .contains(
-                                                "OldBill.code",
-                                                "F2026-001",
-                                                "ALTER SEQUENCE old_codes ADVANCE COUNTERS"),
-                        text ->
-                                assertThat(text)
-                                        .contains("OldBill.label", "L-4", "advance('old_labels'"),
-                        text -> assertThat(text).contains("OldBill.turn", "ADVANCE COUNTERS"),
-                        text ->
-                                assertThat(text)
-                                        .contains("OldBill.plain", "setval('old_plain', 6)"));
-
-        warnings.texts.clear();
-        numbers.execute("DROP SEQUENCE old_codes, old_labels, old_turns, old_plain");
-        open(update, OldBill.class).close();
-        assertThat(warnings.texts)
-                .as("for new sequences, of which the plain one starts after the rows")
-                .hasSize(3)
-                .allMatch(text -> text.contains("may repeat"));
-
-        warnings.texts.clear();
-        numbers.execute("ALTER SEQUENCE old_codes ADVANCE COUNTERS (NULL, '2026-01-01', 1)");
-        numbers.execute("ALTER SEQUENCE old_turns ADVANCE COUNTERS (NULL, '2026-01-01', 5)");
-        numbers.execute("SELECT advance('old_labels', 4)");
-        try (SessionFactory factory = open(update, OldBill.class)) {
-            OldBill bill = new OldBill();
-            factory.inTransaction(session -> session.persist(bill));
-            assertThat(Arrays.asList(bill.code, bill.label, bill.turn, bill.plain))
-                    .isEqualTo(List.of("F2026-002", "L-5", 6L, 7L));
-        }
-        assertThat(warnings.texts).isEmpty();
-    }
-
     private SessionFactory create(String ids, Class<?>... entities) {
         return open(
                 Map.of(
@@ -236,28 +175,6 @@ final class PlaceIT {
         @Id
         @NextvalSequence(value = "shelves", allocationSize = 2)
         @Nullable Integer id;
-    }
-
-    @Entity(name = "OldBill")
-    static class OldBill {
-        @Id long id = 3;
-        LocalDate issued = LocalDate.of(2026, 12, 20);
-
-        @NextvalSequence(
-                value = "old_codes",
-                date = "issued",
-                per = Period.YEAR,
-                format = "F{YYYY}-{N:3}")
-        @Nullable String code;
-
-        @NextvalSequence(value = "old_labels", format = "L-{N}")
-        @Nullable String label;
-
-        @NextvalSequence(value = "old_turns", date = "issued", per = Period.YEAR)
-        long turn;
-
-        @NextvalSequence("old_plain")
-        long plain;
     }
 
     @Entity(name = "Asset")

@@ -71,7 +71,9 @@ final class RoundTripsIT {
                                 Orm.ENTITIES,
                                 pool,
                                 Orm.URL,
-                                "jdbc:nextval://127.0.0.1:" + cluster.port(),
+                                "jdbc:nextval://127.0.0.1:"
+                                        + cluster.port()
+                                        + "?reserveSequences=*",
                                 Orm.DDL,
                                 "create-drop"),
                         LocalRow.class,

@@ -73,7 +73,7 @@ final class SchemaIT {
         }
         assertThat(numbers.has("invoices")).isTrue();
         try (SessionFactory factory = open(both)) {
-            assertThat(persisted(factory)).isEqualTo(first + 50);
+            assertThat(persisted(factory)).isEqualTo(first + 1);
         }
     }
 

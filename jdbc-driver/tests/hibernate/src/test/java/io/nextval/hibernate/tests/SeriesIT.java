@@ -116,7 +116,7 @@ final class SeriesIT {
             assertThat(label.bare).isEqualTo("1");
         }
         assertThat(numbers.one("SELECT nextval('labels')")).as("no block was drawn").isEqualTo(2);
-        assertThat(numbers.one("SELECT nextval('bare')")).as("a block was drawn").isEqualTo(51);
+        assertThat(numbers.one("SELECT nextval('bare')")).isEqualTo(2);
 
         numbers.execute("CREATE SCHEMA other");
         String url = numbers.url() + "?currentSchema=other,public";
@@ -198,10 +198,9 @@ final class SeriesIT {
             numbers.execute("SELECT void('notes', 1, 'typo', series => 'b')");
             assertThat(save(factory, new Note("a")).code).isEqualTo("a-01");
             assertThat(logged).isEmpty();
-            assertThat(save(factory, new Note("b")).code).isEqualTo("b-01");
-            assertThat(logged).singleElement().asString().contains("Note.code", "typo", "01NV3");
+            assertThatThrownBy(() -> save(factory, new Note("b")))
+                    .hasMessageContainingAll("Note.code", "typo", "void number");
 
-            logged.clear();
             assertThat(save(factory, new Receipt()).number).isEqualTo(1001);
             assertThat(save(factory, new Receipt()).number).isEqualTo(1002);
             assertThat(logged).singleElement().asString().contains("Receipt.number", "01NV5");

@@ -92,10 +92,10 @@ final class SettleKeysIT {
     }
 
     @Test
-    void concurrentDocumentsWithOneKeyAndNoConstraintAreReported() {
+    void concurrentDocumentsWithOneKeyAreReportedIfTheConstraintWasDropped() throws SQLException {
         shop.pool.setMaximumPoolSize(2);
         SessionFactory factory = shop.open(Keyed.class);
-        assertThat(shop.logged).anyMatch(line -> line.contains("no unique constraint"));
+        Shop.sql("ALTER TABLE Keyed DROP CONSTRAINT one_code");
         factory.inTransaction(
                 slow -> {
                     slow.persist(Keyed.of("a"));

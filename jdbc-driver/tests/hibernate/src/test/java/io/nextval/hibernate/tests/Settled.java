@@ -7,6 +7,8 @@ import jakarta.persistence.Entity;
 import jakarta.persistence.GeneratedValue;
 import jakarta.persistence.GenerationType;
 import jakarta.persistence.Id;
+import jakarta.persistence.Table;
+import jakarta.persistence.UniqueConstraint;
 import jakarta.persistence.Version;
 
 import org.jspecify.annotations.Nullable;
@@ -23,6 +25,11 @@ final class Settled {
     private Settled() {}
 
     @Entity(name = "Keyed")
+    @Table(
+            uniqueConstraints =
+                    @UniqueConstraint(
+                            name = "one_code",
+                            columnNames = {"tenant", "code"}))
     static class Keyed {
         @Id @GeneratedValue @Nullable UUID id;
         String tenant = "acme";

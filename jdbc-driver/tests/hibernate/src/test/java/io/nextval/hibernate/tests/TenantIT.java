@@ -62,11 +62,11 @@ final class TenantIT {
         assertThat(numbers.has("rows_of_acme")).isTrue();
         numbers.execute("CREATE SEQUENCE tenants.\"rows_of_Zed \"\"z\"\".y\" START WITH 5");
         assertThat(persist("Zed \"z\".y")).isEqualTo(5);
-        assertThat(numbers.one("SELECT nextval('tenants.rows_of_acme')")).isEqualTo(1050);
+        assertThat(numbers.one("SELECT nextval('tenants.rows_of_acme')")).isEqualTo(1002);
     }
 
     @Test
-    void tenantsOfASharedSequenceShareItsReserve() {
+    void tenantsOfASharedSequenceTakeTurns() {
         assertThat(persistShared("a")).isEqualTo(1);
         assertThat(persistShared("b")).isEqualTo(2);
         assertThat(persistShared("a")).isEqualTo(3);
@@ -89,7 +89,7 @@ final class TenantIT {
             TenantRow row = new TenantRow();
             resolving.inTransaction(session -> session.persist(row));
             assertThat(row.id()).isEqualTo(1000);
-            assertThat(numbers.one("SELECT nextval('tenants.rows_of_resolved')")).isEqualTo(1050);
+            assertThat(numbers.one("SELECT nextval('tenants.rows_of_resolved')")).isEqualTo(1001);
         }
     }
 

@@ -186,7 +186,7 @@ final class OutageFaultIT {
             String action) {
         String wrapping =
                 database.replace("jdbc:", "jdbc:nextval:")
-                        + "&nextval.sequences=*&nextval.connectTimeout="
+                        + "&nextval.sequences=*&nextval.reserveSequences=*&nextval.connectTimeout="
                         + connectMillis
                         + "&nextval.cluster="
                         + cluster.url().replace("jdbc:nextval://", "");
@@ -199,7 +199,9 @@ final class OutageFaultIT {
                         "spring.jpa.properties.nextval.url="
                                 + (wrapped
                                         ? ""
-                                        : cluster.url() + "?connectTimeout=" + connectMillis)),
+                                        : cluster.url()
+                                                + "?reserveSequences=*&connectTimeout="
+                                                + connectMillis)),
                 wrapped);
     }
 

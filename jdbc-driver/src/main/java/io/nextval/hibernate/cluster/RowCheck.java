@@ -1,0 +1,123 @@
+package io.nextval.hibernate.cluster;
+
+import static io.nextval.client.LogText.oneLine;
+
+import static java.util.Objects.requireNonNullElse;
+
+import io.nextval.hibernate.mapping.IdType;
+import io.nextval.hibernate.mapping.MappedAttribute;
+import io.nextval.hibernate.mapping.SeriesOptions;
+import io.nextval.numbering.SequenceName;
+import io.nextval.rules.SqlQuotes;
+
+import org.hibernate.tool.schema.spi.SchemaManagementException;
+
+import java.math.BigInteger;
+import java.sql.SQLException;
+import java.util.List;
+
+/**
+ * Refuses a sequence that would repeat the numbers of existing rows. Used by one thread.
+ *
+ * <p>Other instances may insert meanwhile. So a refusal rests on a position that was read after the
+ * rows: a number that the sequence had issued before is then behind that position. Rows past the
+ * sequence's end do not count, because old instances write there during a cut-over and on the way
+ * back.
+ *
+ * <p>Only an id is sure to have an index. Other columns, and texts, are therefore read only while
+ * the sequence would issue 1.
+ */
+final class RowCheck {
+    private static final String UNLESS_INTENDED =
+            ". If these rows are intended, set ignoreExistingRows = true in the annotation";
+
+    private final NextvalCluster cluster;
+    private final SequenceName sequence;
+    private final ExistingRows rows;
+
+    RowCheck(NextvalCluster cluster, SequenceName sequence, ExistingRows rows) {
+        this.cluster = cluster;
+        this.sequence = sequence;
+        this.rows = rows;
+    }
+
+    /**
+     * Checks the tables of the sequence's attributes.
+     *
+     * @throws SchemaManagementException if one has a number that the sequence would issue
+     */
+    void run(List<MappedAttribute> users) throws SQLException {
+        Position position = cluster.position(sequence);
+        if (position == null) {
+            return;
+        }
+        SeriesOptions options = requireNonNullElse(cluster.options(sequence), SeriesOptions.NONE);
+        for (MappedAttribute each : users) {
+            boolean isPlain = each.type() != IdType.STRING && !options.hasCounters();
+            if (!each.ownsItsColumn() || !((isPlain && each.isId()) || position.beginsAtOne())) {
+                continue;
+            }
+            if (isPlain) {
+                checkPosition(each, position);
+            } else {
+                checkStart(each, options);
+            }
+        }
+    }
+
+    private void checkPosition(MappedAttribute attribute, Position before) throws SQLException {
+        BigInteger used = rows.extreme(attribute, before.increment() > 0, before.end());
+        if (used == null || !before.isAtOrBefore(used) || hasPassed(used)) {
+            return;
+        }
+        cluster.claim(sequence); // moves the sequence past the ids of a replaced optimizer
+        Position now = cluster.position(sequence);
+        if (now == null || !now.isAtOrBefore(used)) {
+            return;
+        }
+        String advance = "SELECT advance(%s, %s)".formatted(literal(), used);
+        if (cluster.isTemporary()) {
+            cluster.execute(advance); // a node in memory cannot know what earlier tests have stored
+            return;
+        }
+        throw new SchemaManagementException(
+                "there are rows with %s up to %s, but the Nextval sequence %s returns %s next, so it would repeat their numbers. Run %s on the cluster%s"
+                        .formatted(
+                                attribute.definition().where(),
+                                used,
+                                sequence,
+                                now.next(),
+                                advance,
+                                UNLESS_INTENDED));
+    }
+
+    private boolean hasPassed(BigInteger used) throws SQLException {
+        Position now = cluster.position(sequence);
+        return now == null || !now.isAtOrBefore(used);
+    }
+
+    /** Rows with texts or counters do not show how far the sequence must advance. */
+    private void checkStart(MappedAttribute attribute, SeriesOptions options) throws SQLException {
+        Object example = rows.example(attribute, FormatShape.of(options.format()));
+        Position now = example == null ? null : cluster.position(sequence);
+        if (example == null || now == null || !now.beginsAtOne()) {
+            return;
+        }
+        throw new SchemaManagementException(
+                "there are rows with %s, such as %s, but the Nextval sequence %s begins at 1, so it would repeat their numbers. Run %s%s"
+                        .formatted(
+                                attribute.definition().where(),
+                                oneLine(example.toString()),
+                                sequence,
+                                options.hasCounters()
+                                        ? "ALTER SEQUENCE %s ADVANCE COUNTERS (series, date, last number) on the cluster, with an entry for each series and period that has rows"
+                                                .formatted(sequence.readable())
+                                        : "SELECT advance(%s, last number) on the cluster"
+                                                .formatted(literal()),
+                                UNLESS_INTENDED));
+    }
+
+    private String literal() {
+        return SqlQuotes.literal(sequence.readable());
+    }
+}
