@@ -61,14 +61,6 @@ public final class GeneratorDraw implements AutoCloseable {
         return used ? OPEN.get() : null;
     }
 
-    /** Returns whether the value comes from a reserve that is drawn ahead. */
-    public boolean usesReserve(Client client, SequenceHandle sequence, ReserveSettings settings) {
-        IdReserve named = named(client, sequence, settings);
-        return user != null
-                ? user.hasReserve(sequence, settings)
-                : named != null && named.isActive();
-    }
-
     /** Gets the value for the statement. */
     public Granted take(
             Client client, SequenceHandle sequence, ReserveSettings settings, Deadline deadline)

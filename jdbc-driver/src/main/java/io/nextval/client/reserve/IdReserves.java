@@ -95,11 +95,6 @@ public final class IdReserves {
         return reservedIncrement(client, schema, name, NAMED, settings) > 0;
     }
 
-    static boolean isActive(Key key) {
-        Entry known = ALL.get(key);
-        return known != null && known.reserve().isActive();
-    }
-
     static IdReserve join(
             Key key, Client client, SequenceHandle sequence, ReserveSettings settings) {
         CLIENTS.keySet().removeIf(Cluster::isClosed);

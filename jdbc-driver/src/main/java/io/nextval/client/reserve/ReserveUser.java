@@ -46,11 +46,6 @@ public final class ReserveUser {
         return reserve == null ? null : reserve.poll(allocation);
     }
 
-    boolean hasReserve(SequenceHandle sequence, ReserveSettings settings) {
-        return settings.names(sequence)
-                && IdReserves.isActive(new IdReserves.Key(sequence, optimizer, settings));
-    }
-
     Granted take(Client client, SequenceHandle sequence, ReserveSettings ofUrl, Deadline deadline)
             throws ClientException {
         if (!takesBlocks && !ofUrl.names(sequence)) {

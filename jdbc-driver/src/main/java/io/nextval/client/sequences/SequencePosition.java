@@ -6,6 +6,10 @@ import org.jspecify.annotations.Nullable;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -16,14 +20,31 @@ import java.util.List;
  * @param untouched whether the sequence is known to be at its start, and to have issued nothing
  */
 public record SequencePosition(
-        @Nullable BigInteger next, long increment, long end, boolean untouched) {
+        @Nullable BigInteger next, long start, long increment, long end, boolean untouched) {
     /** Stands for the answer to a query that has failed. */
-    public static final SequencePosition UNKNOWN = new SequencePosition(null, 0, 0, false);
+    public static final SequencePosition UNKNOWN = new SequencePosition(null, 0, 0, 0, false);
 
     /** Its parameters are the schema and the name. Without a quorum, it answers with a warning. */
     public static final String QUERY =
             "SELECT increment, start_value, min_value, max_value, last_value, numbers_left, cycle,"
-                    + " counters FROM nextval.sequences WHERE \"schema\" = ? AND name = ?";
+                    + " counters, new_counters_skip, status FROM nextval.sequences WHERE \"schema\" = ? AND name = ?";
+
+    /** Runs a statement of {@link #QUERY}; returns null if the sequence is missing. */
+    public static @Nullable SequencePosition read(
+            PreparedStatement query, String schema, String name) throws SQLException {
+        query.setString(1, schema);
+        query.setString(2, name);
+        try (ResultSet row = query.executeQuery()) {
+            if (!row.next()) {
+                return null;
+            }
+            List<@Nullable Object> values = new ArrayList<>();
+            for (int i = 1; i <= row.getMetaData().getColumnCount(); i++) {
+                values.add(row.getObject(i));
+            }
+            return of(values, query.getWarnings() == null);
+        }
+    }
 
     /**
      * Reads a row of {@link #QUERY}.
@@ -35,11 +56,14 @@ public record SequencePosition(
         BigInteger step = number(row, 0);
         BigInteger start = number(row, 1);
         BigInteger end = number(row, increment > 0 ? 3 : 2);
-        if (!current || row.get(5) == null) {
-            return new SequencePosition(null, increment, end.longValue(), false);
+        if (!current || row.get(5) == null || "loading".equals(row.get(9))) {
+            return new SequencePosition(null, start.longValue(), increment, end.longValue(), false);
         } else if (row.get(7) != null) {
-            boolean untouched = number(row, 7).signum() == 0;
-            return new SequencePosition(null, increment, end.longValue(), untouched);
+            boolean untouched =
+                    number(row, 7).signum() == 0
+                            && (row.get(8) == null || number(row, 8).signum() == 0);
+            return new SequencePosition(
+                    null, start.longValue(), increment, end.longValue(), untouched);
         }
         // Until its first draw after a restart, a sequence shows only how many values are left.
         // That gives the next value, or one that is less than an increment beyond it.
@@ -53,11 +77,17 @@ public record SequencePosition(
                                 .equals(number(row, 5));
         BigInteger next = called ? number(row, 4).add(step) : untouched ? start : atMost;
         boolean cycles = Boolean.TRUE.equals(row.get(6));
-        return new SequencePosition(cycles ? null : next, increment, end.longValue(), untouched);
+        return new SequencePosition(
+                cycles ? null : next, start.longValue(), increment, end.longValue(), untouched);
     }
 
     private static BigInteger number(List<? extends @Nullable Object> row, int column) {
         return new BigDecimal(requireNonNull(row.get(column)).toString()).toBigInteger();
+    }
+
+    /** Returns whether the sequence, or each of its counters, is known to issue 1 next. */
+    public boolean beginsAtOne() {
+        return next == null ? untouched && start == 1 : next.equals(BigInteger.ONE);
     }
 
     /** Returns whether the value lies between the next one and the end, inclusive. */

@@ -6,7 +6,9 @@ import io.nextval.hibernate.mapping.BootAccess.Reading;
 import io.nextval.hibernate.mapping.EntitySessions;
 import io.nextval.hibernate.mapping.IdType;
 import io.nextval.hibernate.mapping.MappedAttribute;
+import io.nextval.routing.database.Savepoints;
 
+import org.hibernate.dialect.H2Dialect;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.engine.spi.SharedSessionContractImplementor;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +18,6 @@ import java.math.BigInteger;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Savepoint;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
@@ -128,7 +129,10 @@ public final class ExistingRows {
             throws SQLException {
         try (Statement statement = connection.createStatement()) {
             statement.setMaxRows(TEXTS_MAX);
-            statement.setQueryTimeout(session == null ? 0 : TIMEOUT_SECONDS);
+            // H2 would keep the timeout for all later statements of the connection.
+            if (session != null && !(factory.getJdbcServices().getDialect() instanceof H2Dialect)) {
+                statement.setQueryTimeout(TIMEOUT_SECONDS);
+            }
             try (ResultSet rows = statement.executeQuery(sql)) {
                 while (rows.next()) {
                     String value = rows.getString(1);
@@ -150,7 +154,8 @@ public final class ExistingRows {
                 session.doReturningWork(
                         connection -> {
                             try {
-                                values.addAll(withSavepoint(connection, reading));
+                                Savepoints.around(
+                                        connection, () -> values.addAll(reading.from(connection)));
                                 return null;
                             } catch (SQLException e) {
                                 return e;
@@ -160,30 +165,5 @@ public final class ExistingRows {
             throw failure;
         }
         return values;
-    }
-
-    private static <T> T withSavepoint(Connection connection, Reading<T> reading)
-            throws SQLException {
-        Savepoint before = connection.getAutoCommit() ? null : connection.setSavepoint();
-        try {
-            return reading.from(connection);
-        } catch (SQLException e) {
-            if (before != null) {
-                connection.rollback(before);
-            }
-            throw e;
-        } finally {
-            if (before != null) {
-                release(connection, before);
-            }
-        }
-    }
-
-    /** Otherwise the rest of the transaction would be a subtransaction in PostgreSQL. */
-    private static void release(Connection connection, Savepoint savepoint) {
-        try {
-            connection.releaseSavepoint(savepoint);
-        } catch (SQLException e) { // Oracle and SQL Server keep it until the transaction ends
-        }
     }
 }

@@ -8,6 +8,7 @@ import static java.util.Objects.requireNonNullElse;
 import io.nextval.client.StartupProbe;
 import io.nextval.client.reserve.GeneratorDraw;
 import io.nextval.client.reserve.ReserveUser;
+import io.nextval.client.sequences.SequencePosition;
 import io.nextval.hibernate.mapping.Advice;
 import io.nextval.hibernate.mapping.ArgumentAttribute.Role;
 import io.nextval.hibernate.mapping.Definition;
@@ -294,10 +295,17 @@ public final class NextvalCluster {
         return known;
     }
 
-    /** See {@link Position#read}. */
-    @Nullable Position position(SequenceName sequence) throws SQLException {
-        try (Connection connection = open()) {
-            return Position.read(connection, sequence);
+    /** Returns where the sequence continues; an unknown position if it is missing. */
+    SequencePosition position(SequenceName sequence) throws SQLException {
+        try (Connection connection = open();
+                PreparedStatement query = connection.prepareStatement(SequencePosition.QUERY)) {
+            for (String schema : sequence.schemas(connection)) {
+                SequencePosition found = SequencePosition.read(query, schema, sequence.name());
+                if (found != null) {
+                    return found;
+                }
+            }
+            return SequencePosition.UNKNOWN;
         }
     }
 

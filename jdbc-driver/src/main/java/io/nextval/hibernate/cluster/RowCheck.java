@@ -4,6 +4,7 @@ import static io.nextval.client.LogText.oneLine;
 
 import static java.util.Objects.requireNonNullElse;
 
+import io.nextval.client.sequences.SequencePosition;
 import io.nextval.hibernate.mapping.IdType;
 import io.nextval.hibernate.mapping.MappedAttribute;
 import io.nextval.hibernate.mapping.SeriesOptions;
@@ -47,8 +48,8 @@ final class RowCheck {
      * @throws SchemaManagementException if one has a number that the sequence would issue
      */
     void run(List<MappedAttribute> users) throws SQLException {
-        Position position = cluster.position(sequence);
-        if (position == null) {
+        SequencePosition position = cluster.position(sequence);
+        if (position.next() == null && !position.beginsAtOne()) {
             return;
         }
         SeriesOptions options = requireNonNullElse(cluster.options(sequence), SeriesOptions.NONE);
@@ -59,20 +60,21 @@ final class RowCheck {
             }
             if (isPlain) {
                 checkPosition(each, position);
-            } else {
+            } else if (options.hasCounters() || position.next() != null) { // else it cycles
                 checkStart(each, options);
             }
         }
     }
 
-    private void checkPosition(MappedAttribute attribute, Position before) throws SQLException {
+    private void checkPosition(MappedAttribute attribute, SequencePosition before)
+            throws SQLException {
         BigInteger used = rows.extreme(attribute, before.increment() > 0, before.end());
-        if (used == null || !before.isAtOrBefore(used) || hasPassed(used)) {
+        if (used == null || !before.hasAhead(used) || !cluster.position(sequence).hasAhead(used)) {
             return;
         }
         cluster.claim(sequence); // moves the sequence past the ids of a replaced optimizer
-        Position now = cluster.position(sequence);
-        if (now == null || !now.isAtOrBefore(used)) {
+        SequencePosition now = cluster.position(sequence);
+        if (!now.hasAhead(used)) {
             return;
         }
         String advance = "SELECT advance(%s, %s)".formatted(literal(), used);
@@ -91,16 +93,10 @@ final class RowCheck {
                                 UNLESS_INTENDED));
     }
 
-    private boolean hasPassed(BigInteger used) throws SQLException {
-        Position now = cluster.position(sequence);
-        return now == null || !now.isAtOrBefore(used);
-    }
-
     /** Rows with texts or counters do not show how far the sequence must advance. */
     private void checkStart(MappedAttribute attribute, SeriesOptions options) throws SQLException {
         Object example = rows.example(attribute, FormatShape.of(options.format()));
-        Position now = example == null ? null : cluster.position(sequence);
-        if (example == null || now == null || !now.beginsAtOne()) {
+        if (example == null || !cluster.position(sequence).beginsAtOne()) {
             return;
         }
         throw new SchemaManagementException(

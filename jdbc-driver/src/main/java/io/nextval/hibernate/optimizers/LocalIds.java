@@ -112,7 +112,7 @@ public final class LocalIds implements SessionFactoryObserver {
                         "these entities take their ids from a table or have the strategy IDENTITY, so other databases can get the same ids: %s. Unless that is intended, use a global sequence or @NextvalSequence"
                                 .formatted(String.join(", ", generators.keySet()))));
         GlobalSequences global = database.unwrap(GlobalSequences.class);
-        Map<String, GlobalName> filled = global.columnsFilledLocally(TIMEOUT_SECONDS);
+        Map<String, GlobalName> filled = global.columnsFilledLocally();
         for (Map.Entry<String, Object> each : generators.entrySet()) {
             GlobalName sequence =
                     each.getValue() instanceof SequenceStyleGenerator emulated

@@ -152,13 +152,21 @@ public final class ListCheck {
         }
     }
 
+    /** Returns the columns that the database fills from listed sequences, if it shows them. */
+    public List<Column> columns() throws SQLException {
+        return readsCatalog() ? LocalDraws.find(database, router, timeoutSeconds()) : List.of();
+    }
+
+    /** H2 would keep a timeout for all later statements of the connection. */
+    private int timeoutSeconds() {
+        return router.vendor() == Vendor.H2 ? 0 : TIMEOUT_SECONDS;
+    }
+
     private void checkColumnsAtConnect(Opener another) {
-        // H2 would keep the timeout for all later statements of the connection.
-        int timeoutSeconds = router.vendor() == Vendor.H2 ? 0 : TIMEOUT_SECONDS;
         try (Connection own = isDirect() ? null : another.open()) {
             Connection asked = own == null ? database : own;
             try {
-                reportColumns(LocalDraws.find(asked, router, timeoutSeconds));
+                reportColumns(LocalDraws.find(asked, router, timeoutSeconds()));
                 progress.readsCatalog = true;
             } finally {
                 if (!asked.getAutoCommit()) {

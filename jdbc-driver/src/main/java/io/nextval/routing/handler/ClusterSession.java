@@ -16,7 +16,6 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -106,18 +105,8 @@ public final class ClusterSession {
             if (optional) {
                 query.setQueryTimeout(OPTIONAL_SECONDS);
             }
-            query.setString(1, sequence.schema());
-            query.setString(2, sequence.name());
-            try (ResultSet row = query.executeQuery()) {
-                if (!row.next()) {
-                    return Optional.empty();
-                }
-                List<@Nullable Object> values = new ArrayList<>();
-                for (int i = 1; i <= row.getMetaData().getColumnCount(); i++) {
-                    values.add(row.getObject(i));
-                }
-                return Optional.of(SequencePosition.of(values, query.getWarnings() == null));
-            }
+            return Optional.ofNullable(
+                    SequencePosition.read(query, sequence.schema(), sequence.name()));
         } finally {
             by.ended();
         }

@@ -1,7 +1,6 @@
 package io.nextval.routing.handler;
 
 import io.nextval.routing.database.ListCheck;
-import io.nextval.routing.database.LocalDraws;
 import io.nextval.routing.database.PostgresTables;
 import io.nextval.routing.database.RowFunctions;
 import io.nextval.routing.text.Hints;
@@ -102,10 +101,9 @@ public final class ConnectionHandler extends Handler implements GlobalSequences 
     }
 
     @Override
-    public Map<String, GlobalName> columnsFilledLocally(int timeoutSeconds) throws SQLException {
+    public Map<String, GlobalName> columnsFilledLocally() throws SQLException {
         Map<String, GlobalName> columns = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-        LocalDraws.find(real, router, timeoutSeconds)
-                .forEach(each -> columns.put(each.name(), each.sequence()));
+        check.columns().forEach(each -> columns.put(each.name(), each.sequence()));
         return columns;
     }
 

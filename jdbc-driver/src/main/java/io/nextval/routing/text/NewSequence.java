@@ -21,7 +21,8 @@ public record NewSequence(NamedSequence name, SequencePosition position) {
         }
         BigInteger next = repeats || increment == 0 ? null : BigInteger.valueOf(start);
         return new NewSequence(
-                name, new SequencePosition(next, increment, increment > 0 ? max : min, true));
+                name,
+                new SequencePosition(next, start, increment, increment > 0 ? max : min, true));
     }
 
     private static long option(SqlText sql, int from, String word, long otherwise) {

@@ -15,7 +15,7 @@ public interface GlobalSequences {
      * Returns the listed sequences of the columns that the database fills itself, by {@code
      * schema.table.column}. The caller must end the transaction.
      */
-    Map<String, GlobalName> columnsFilledLocally(int timeoutSeconds) throws SQLException;
+    Map<String, GlobalName> columnsFilledLocally() throws SQLException;
 
     /** Returns the reason for the cluster's outage; null if it has none. Takes seconds at most. */
     @Nullable String outage();

@@ -91,7 +91,7 @@ public record RoutingUrl(
                 UNPREFIXED.matcher(
                         realUrl + '&' + String.join("=&", real.stringPropertyNames()) + '=');
         if (unprefixed.find()) {
-            throw RoutingErrors.badUrl(
+            throw RoutingErrors.badArgument(
                     "%1$s has no effect without its prefix; write nextval.%1$s"
                             .formatted(unprefixed.group(1)));
         }

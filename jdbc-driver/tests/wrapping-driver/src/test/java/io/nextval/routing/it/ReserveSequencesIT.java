@@ -25,6 +25,7 @@ import java.sql.SQLSyntaxErrorException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Properties;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.logging.Logger;
@@ -219,15 +220,15 @@ final class ReserveSequencesIT {
     }
 
     @Test
-    void warnsOfASettingWithoutItsPrefix() throws SQLException {
-        try (Connection connection =
-                DriverManager.getConnection(
-                        "jdbc:nextval:h2:mem:;IGNORE_UNKNOWN_SETTINGS=TRUE;reserveTime=0;nextval.sequences=*;nextval.reserveMax=5;nextval.cluster=127.0.0.1:"
-                                + relay.port())) {
-            assertThat(connection.getWarnings().getMessage())
-                    .contains("prefix")
-                    .endsWith(": reserveTime");
-        }
+    void aPropertyWithoutItsPrefixIsRefused() {
+        String url =
+                "jdbc:nextval:h2:mem:;nextval.sequences=*;nextval.reserveMax=5;nextval.cluster=mem:x";
+        assertThatThrownBy(() -> DriverManager.getConnection(url + ";reserveTime=0"))
+                .hasMessageEndingWith("write nextval.reserveTime");
+        Properties properties = new Properties();
+        properties.setProperty("reserveSequences", "*");
+        assertThatThrownBy(() -> DriverManager.getConnection(url, properties))
+                .hasMessageEndingWith("write nextval.reserveSequences");
     }
 
     @Test
