@@ -116,8 +116,8 @@ final class LargeBackupIT {
 
     private void withNode(String name, Use use) throws Exception {
         if (PROCESSES) {
-            // The shipped size of the young generation, on which the budget depends.
-            try (var cluster = clusters.start(1, Clusters.BUSY_NODES, "-Xmn32m")) {
+            // The manual counts the whole heap, and the JVM reports it without a survivor space.
+            try (var cluster = clusters.start(1, Clusters.BUSY_NODES, "-Xmx390m", "-Xmn32m")) {
                 use.of(cluster.url());
             }
         } else {
