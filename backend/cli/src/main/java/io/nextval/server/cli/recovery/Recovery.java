@@ -88,13 +88,18 @@ public final class Recovery {
                         "");
         Map<Integer, Instant> ends = new HashMap<>();
         lastWritten.forEach((group, written) -> ends.put(group, written.time()));
+        // The command refuses a single node, so it must not ask for margins or documents first.
+        PositionSources used =
+                others.isEmpty()
+                        ? new PositionSources(DocumentSources.NONE, null, MarginRule.exactly(0))
+                        : given;
         this.groups =
                 new RecoveredGroups(
                         replays,
                         older,
                         history,
                         survivor,
-                        new RecoveredMargins(given, ends, Instant.now()),
+                        new RecoveredMargins(used, ends, Instant.now()),
                         changes);
     }
 

@@ -256,7 +256,7 @@ final class DescribedTablesIT {
         dump();
         settled(2, "acme");
         settled(3, "beta");
-        done(restore());
+        done(restore("--margin=inv=1000"));
 
         done(run("reconcile", table("invoice")));
 

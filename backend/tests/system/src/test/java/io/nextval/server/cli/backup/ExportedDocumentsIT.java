@@ -255,7 +255,12 @@ final class ExportedDocumentsIT {
         Sql.execute(URL, "CREATE SEQUENCE credit " + YEARLY);
         backUpAndLose();
 
-        List<String> plan = restore("number\n1\n", " --dry-run").done().out().lines().toList();
+        List<String> plan =
+                restore("number\n1\n", " --dry-run --margin=credit=1000")
+                        .done()
+                        .out()
+                        .lines()
+                        .toList();
 
         assertThat(plan.get(0))
                 .startsWith("WARNING")
