@@ -21,6 +21,9 @@ public final class MissingMargins {
     private static final int NAMED_MAX = 20;
     private static final long SUGGESTION_MIN = 10_000;
 
+    /** A hundredth of such a range is no more than the least margin. */
+    private static final long SMALL_RANGE = 100_000;
+
     private record Missing(QualifiedName name, long suggestion, String cause) {}
 
     private final List<Missing> numbers = new ArrayList<>();
@@ -56,7 +59,7 @@ public final class MissingMargins {
                                     left)));
         } else if (!known.isOfIds()) {
             numbers.add(new Missing(name, suggestion, cause(known)));
-        } else if (margin.basis() == Margin.Basis.RATE
+        } else if (left <= SMALL_RANGE
                 && margin.isNarrow()
                 && !hasStoredIds
                 && known.least() <= MarginRule.VALUES_MIN) {
