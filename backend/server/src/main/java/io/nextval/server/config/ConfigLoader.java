@@ -158,8 +158,8 @@ public final class ConfigLoader {
     }
 
     /**
-     * A node with an empty directory may create a cluster, whose sequences start again. So that
-     * directory must not depend on where the node was started.
+     * A node with an empty directory may create a cluster, whose sequences start again. So a file
+     * or a variable must not name that directory relative to wherever the node is started.
      */
     private Path data(boolean mayCreateCluster) {
         Given setting = given.get(Setting.DATA);
@@ -171,6 +171,7 @@ public final class ConfigLoader {
                             + " its working directory");
         }
         Path data = (Path) required(Setting.DATA);
+        boolean isOption = setting.where().equals(Setting.DATA.option());
         Path withQuotes = Path.of(setting.text()).toAbsolutePath();
         if (!holdsNode(data) && holdsNode(withQuotes)) {
             throw refused(
@@ -180,7 +181,7 @@ public final class ConfigLoader {
                             + setting.where()
                             + "; move that directory to "
                             + data.toAbsolutePath());
-        } else if (mayCreateCluster && !data.isAbsolute() && !holdsNode(data)) {
+        } else if (mayCreateCluster && !isOption && !data.isAbsolute() && !holdsNode(data)) {
             throw refused(
                     setting.where()
                             + " is a relative path, and "

@@ -18,8 +18,8 @@ public enum Setting {
             SettingType.PATH,
             "",
             "Data directory, which holds the Raft logs and snapshots. Required. It is created if it"
-                    + " does not exist. A node creates a cluster only at an absolute path. Only one"
-                    + " node can use it at a time."),
+                    + " does not exist. In a file or a variable, a new cluster needs an absolute path."
+                    + " Only one node can use it at a time."),
     LISTEN(
             SettingType.ADDRESS,
             "127.0.0.1:7650",

@@ -425,17 +425,20 @@ final class ConfigLoaderTest {
     }
 
     @Test
-    void aRelativeDataDirectoryNeverCreatesACluster(@TempDir Path directory) throws IOException {
+    void onlyAnOptionCreatesAClusterInARelativeDirectory(@TempDir Path directory)
+            throws IOException {
         Path relative = Path.of("").toAbsolutePath().relativize(directory);
-        Map<Setting, String> options = Map.of(Setting.DATA, relative.toString());
-        assertThatThrownBy(() -> ConfigLoader.load(options, Map.of()))
+        Map<String, String> variables = Map.of("NEXTVAL_DATA", relative.toString());
+        assertThatThrownBy(() -> ConfigLoader.load(Map.of(), variables))
                 .isInstanceOf(StartupException.class)
-                .hasMessageContaining("--data is a relative path")
+                .hasMessageContaining("NEXTVAL_DATA is a relative path")
                 .hasMessageContaining(directory.toString());
 
-        assertThat(ConfigLoader.load(options, Map.of("NEXTVAL_JOIN", "a:1")).data())
+        assertThat(ConfigLoader.load(Map.of(Setting.DATA, relative.toString()), Map.of()).data())
+                .isEqualTo(relative);
+        assertThat(ConfigLoader.load(Map.of(Setting.JOIN, "a:1"), variables).data())
                 .isEqualTo(relative);
         Files.createFile(directory.resolve("node.properties"));
-        assertThat(ConfigLoader.load(options, Map.of()).data()).isEqualTo(relative);
+        assertThat(ConfigLoader.load(Map.of(), variables).data()).isEqualTo(relative);
     }
 }
