@@ -160,10 +160,16 @@ final class GeneratorClaims {
 
     /** Describes what failed, for the message of an exception. */
     String failure(SQLException cause) {
+        // Hibernate's update only logs the refusal of a CREATE SEQUENCE.
+        String hint =
+                "42P01".equals(cause.getSQLState())
+                        ? ". If the database has used a sequence of that name, move it to the cluster with nextval import"
+                        : "";
         return "could not use sequence "
                 + name
                 + " of the Nextval cluster: "
-                + String.valueOf(cause.getMessage()).replaceFirst("^Nextval cluster: ", "");
+                + String.valueOf(cause.getMessage()).replaceFirst("^Nextval cluster: ", "")
+                + hint;
     }
 
     private String accept(
