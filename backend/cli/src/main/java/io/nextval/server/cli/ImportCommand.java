@@ -400,6 +400,8 @@ final class ImportCommand implements Callable<Integer> {
                                 && (schemas.isEmpty() || schemas.contains(each.schema()));
         if (byRule && positions != null && positions.margin().values() == MarginRule.VALUES_MIN) {
             MarginRule.requireKnownAge(Duration.between(positions.taken(), Instant.now()));
+        }
+        if (byRule && positions != null && positions.mayBeRefused()) {
             DumpedSequences sequences = new DumpedSequences();
             file.read(DumpedSequences::needs, sequences::take);
             MissingMargins missing = sequences.missingMargins(positions, loaded);
@@ -433,7 +435,7 @@ final class ImportCommand implements Callable<Integer> {
     /** Stops an import before its first change. A dry run goes on, and says what would stop. */
     private void refuse(String reason) {
         if (!dryRun) {
-            throw new StartupException(
+            throw StartupException.ofLines(
                     StartupException.EXIT_FAILURE, "nothing was written: " + reason);
         }
         ("Without --dry-run, the import would stop: " + reason).lines().forEach(streams::warn);

@@ -148,7 +148,9 @@ public final class ClusterDump {
                         + margin.words()
                         + DumpMarks.CHECKED
                         + "\n"
-                        + "-- To restore it: nextval restore --dump FILE\n");
+                        + "-- To restore it: nextval restore --dump FILE\n"
+                        + DumpPositions.MAY_BE_REFUSED
+                        + "\n");
         for (DumpPages.Item id : ids) {
             out.write(DumpMarks.CLUSTER + id.name() + "\n" + DumpPositions.MARK + "\n");
         }

@@ -46,6 +46,10 @@ public final class DumpPositions {
     /** In the header, and again before the block. */
     static final String MARK = "-- Exact positions and rates are at the end of the dump.";
 
+    /** In the header. Earlier dumps promise there that they load as a script or by an import. */
+    static final String MAY_BE_REFUSED =
+            "-- nextval import and nextval sql refuse it if its margin may be too small.";
+
     private static final String SEQUENCE = "-- Sequence: ";
     private static final String COUNTER = "-- Counter: ";
     private static final Pattern HEADER =
@@ -60,6 +64,7 @@ public final class DumpPositions {
     private final Map<CounterId, AdvanceCounters.Position> positions = new HashMap<>();
     private final Map<QualifiedName, Long> ids = new HashMap<>();
     private boolean hasRates;
+    private boolean mayBeRefused;
 
     private DumpPositions(Instant taken, DumpMargin margin) {
         this.taken = taken;
@@ -144,6 +149,7 @@ public final class DumpPositions {
             for (;
                     line != null && line.startsWith("--") && !found.hasRates;
                     line = text.readLine()) {
+                found.mayBeRefused |= line.equals(MAY_BE_REFUSED);
                 found.hasRates = line.equals(MARK);
             }
             List<String> block = new ArrayList<>();
@@ -157,6 +163,11 @@ public final class DumpPositions {
             block.forEach(found::add);
             return found;
         }
+    }
+
+    /** Whether an import or a script must stop if the margin is a guess, instead of warning. */
+    public boolean mayBeRefused() {
+        return mayBeRefused;
     }
 
     private void add(String line) {

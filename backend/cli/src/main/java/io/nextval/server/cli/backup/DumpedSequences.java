@@ -44,14 +44,17 @@ public final class DumpedSequences {
         return withKeys.contains(name);
     }
 
-    /** Returns none if the user has chosen the margin of the dump. */
+    /** A margin that the user gave the dump counts, unless the sequence's rate has outgrown it. */
     public MissingMargins missingMargins(DumpPositions positions, Predicate<QualifiedName> loaded) {
         MissingMargins missing = new MissingMargins();
         Instant now = Instant.now();
         definitions.forEach(
                 (name, definition) -> {
-                    if (positions.margin().values() == MarginRule.VALUES_MIN && loaded.test(name)) {
-                        MarginRule.Known known = known(name, definition, positions, now);
+                    MarginRule.Known known = known(name, definition, positions, now);
+                    long estimate = MarginRule.estimate(known.rate(), known.age(), 0).values();
+                    boolean isOutgrown = estimate > Math.max(MarginRule.VALUES_MIN, known.least());
+                    if (loaded.test(name)
+                            && (known.least() == MarginRule.VALUES_MIN || isOutgrown)) {
                         missing.check(name, known, MarginRule.byDefault(known), false);
                     }
                 });

@@ -42,6 +42,7 @@ final class DumpMargins {
     private final List<String> tooClose = new ArrayList<>();
 
     private MissingMargins unchosen = new MissingMargins();
+    private boolean mayRefuse;
 
     /** Reads a dump in UTF-8. One that lacks its first line stays as it is. */
     DumpMargins(Path dump) throws IOException {
@@ -49,6 +50,7 @@ final class DumpMargins {
         if (positions == null || positions.margin().isExact()) {
             return;
         }
+        mayRefuse = positions.mayBeRefused();
         Map<String, CreateSequence> created = new LinkedHashMap<>();
         DumpedSequences sequences = new DumpedSequences();
         try (BufferedReader text = Files.newBufferedReader(dump)) {
@@ -108,6 +110,10 @@ final class DumpMargins {
 
     /** Returns why the dump must not run as a script; null if it may. */
     @Nullable String refusal() {
+        return mayRefuse ? doubt() : null;
+    }
+
+    private @Nullable String doubt() {
         if (!unchosen.isEmpty()) {
             return unchosen.referToRestore();
         }
@@ -119,9 +125,17 @@ final class DumpMargins {
 
     /** Returns what the operator must know after the load; empty if there is nothing. */
     String message() {
-        return creations.isEmpty()
-                ? ""
-                : "NOTICE:  " + DumpMarks.ADDED_MARGIN + " Skipped values: " + margins();
+        String notice =
+                creations.isEmpty()
+                        ? ""
+                        : "NOTICE:  " + DumpMarks.ADDED_MARGIN + " Skipped values: " + margins();
+        String doubt = doubt();
+        return doubt == null
+                ? notice
+                : (notice
+                                + "\nWARNING:  if numbers were issued after it, and before clients resume, "
+                                + doubt)
+                        .strip();
     }
 
     private String margins() {

@@ -24,7 +24,7 @@ public final class MissingMargins {
     /** A hundredth of such a range is no more than the least margin. */
     private static final long SMALL_RANGE = 100_000;
 
-    private record Missing(QualifiedName name, long suggestion, String cause) {}
+    private record Missing(QualifiedName name, long suggestion, long left, String cause) {}
 
     private final List<Missing> numbers = new ArrayList<>();
 
@@ -53,12 +53,13 @@ public final class MissingMargins {
                     new Missing(
                             name,
                             left,
+                            left,
                             String.format(
                                     Locale.ROOT,
                                     "it had %,d values left, and may have issued them all. This margin uses it up; choose a smaller one if you know that it issued fewer",
                                     left)));
         } else if (!known.isOfIds()) {
-            numbers.add(new Missing(name, suggestion, cause(known)));
+            numbers.add(new Missing(name, suggestion, left, cause(known)));
         } else if (left <= SMALL_RANGE
                 && margin.isNarrow()
                 && !hasStoredIds
@@ -67,6 +68,7 @@ public final class MissingMargins {
                     new Missing(
                             name,
                             suggestion,
+                            left,
                             "its range is too small for the default of ids; an --id-file also helps"));
         }
     }
@@ -87,7 +89,7 @@ public final class MissingMargins {
      */
     public void requireNone(boolean lostRows) {
         if (!isEmpty()) {
-            throw new StartupException(
+            throw StartupException.ofLines(
                     StartupException.EXIT_FAILURE, "nothing was written: " + refusal(lostRows));
         }
     }
@@ -110,10 +112,14 @@ public final class MissingMargins {
                                 : "To continue without a gap, give their documents with --table-file or --documents. Otherwise add")
                         + " the following options. The values are suggestions: each must exceed what the sequence may have issued, or numbers repeat.");
         if (numbers.size() > NAMED_MAX) {
+            long common = numbers.stream().mapToLong(Missing::suggestion).max().orElseThrow();
+            numbers.stream()
+                    .filter(each -> common > Math.max(each.suggestion(), each.left() / 2))
+                    .forEach(each -> lines.add(line(each)));
             lines.add(
                     line(
                             "*",
-                            numbers.stream().mapToLong(Missing::suggestion).max().orElseThrow(),
+                            common,
                             String.format(
                                     Locale.ROOT,
                                     "for %,d sequences with accounts, keys, series, periods or a format, such as %s",

@@ -15,6 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -107,6 +109,9 @@ final class MissingMarginIT {
         String[] options = suggested(refused);
         assertAsksForEachKind(options);
         assertThat(refused.err()).contains("4,000 values left");
+        assertThat(refused.err().lines())
+                .filteredOn(line -> line.startsWith("  --margin"))
+                .hasSize(6);
         assertThat(Sql.rows(fresh, "SELECT name FROM nextval.sequences")).isEmpty();
 
         app.restore(fresh, options).done();
@@ -116,18 +121,51 @@ final class MissingMarginIT {
 
     @Test
     void oneOptionCoversManySequencesAndLeavesIdsTheirDefault() throws Exception {
-        StoredState.run(old, "CREATE SEQUENCE orders");
+        StoredState.run(
+                old, "CREATE SEQUENCE orders", "CREATE SEQUENCE few MAXVALUE 5000 FORMAT 'F{N}'");
         for (int i = 0; i < 30; i++) {
             StoredState.run(old, "CREATE SEQUENCE s" + i + " FORMAT 'S{N}'");
         }
         app.dump(old);
 
-        assertThat(suggested(app.restore(fresh))).containsExactly("--margin=*=10000");
+        assertThat(suggested(app.restore(fresh)))
+                .containsExactly("--margin=public.few=2500", "--margin=*=10000");
         app.restore(fresh, "--margin=*=10000", "--margin=s1=5").done();
 
         assertThat(Sql.next(fresh, "s0")).isEqualTo(10_001);
         assertThat(Sql.next(fresh, "s1")).isEqualTo(6);
         assertThat(Sql.next(fresh, "orders")).isEqualTo(10_000_001);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"import --from=%2$s --to=%1$s", "sql %s -f %s"})
+    void aMarginOfTheDumpCountsUntilTheRateOutgrowsIt(String command) throws Exception {
+        StoredState.run(
+                old,
+                "CREATE SEQUENCE busy FORMAT 'B{N}'",
+                "SELECT nextval('busy') FROM generate_series(1, 8000)");
+        String[] load = command.formatted(fresh, app.dumpFile()).split(" ", -1);
+
+        Run.of("dump", old, "-o", app.dumpFile(), "--margin=2000").done();
+        assertThat(suggested(Run.of(load))).containsExactly("--margin=public.busy=16000");
+
+        Run.of("dump", old, "-o", app.dumpFile(), "--margin=20000").done();
+        Run.of(load).done();
+        assertThat(Sql.next(fresh, "busy")).isEqualTo(28_001);
+    }
+
+    /** Its header promises these two ways. */
+    @ParameterizedTest
+    @ValueSource(strings = {"import --from=%2$s --to=%1$s", "sql %s -f %s"})
+    void aDumpOfAnEarlierReleaseStillLoads(String command) throws Exception {
+        Path dump = own.resolve("earlier.sql");
+        try (InputStream text = MissingMarginIT.class.getResourceAsStream("dump-of-115272bc.sql")) {
+            Files.copy(text, dump);
+        }
+
+        Run.of(command.formatted(fresh, dump).split(" ", -1)).done();
+
+        assertThat(Sql.rows(fresh, "SELECT state FROM nextval.numbers")).contains("settled");
     }
 
     @Test

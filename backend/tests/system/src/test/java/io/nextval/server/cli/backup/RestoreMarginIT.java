@@ -88,10 +88,10 @@ final class RestoreMarginIT {
                 "SELECT number_for('keyed', 'k')",
                 "CREATE SEQUENCE busy WITH ACCOUNTS",
                 draws("busy", 3_000));
-        Run.of("dump", old, "-o", app.dumpFile(), "--margin=2000").done();
+        Run.of("dump", old, "-o", app.dumpFile(), "--margin=3000").done();
 
         (command.equals("restore")
-                        ? app.restore(fresh, "--margin=keyed=2000", "--margin=busy=3000")
+                        ? app.restore(fresh, "--margin=keyed=3000", "--margin=busy=3000")
                         : Run.of("import", "--from", app.dumpFile(), "--to", fresh))
                 .done();
 
@@ -99,7 +99,7 @@ final class RestoreMarginIT {
         assertThat(Sql.next(fresh, "shard")).isEqualTo(10_000_003);
         assertThat(Sql.next(fresh, "down")).isEqualTo(-10_000_001);
         assertThat(Sql.next(fresh, "short")).isEqualTo(5_001);
-        assertThat(Sql.next(fresh, "keyed")).isEqualTo(2_002);
+        assertThat(Sql.next(fresh, "keyed")).isEqualTo(3_002);
         assertThat(Sql.next(fresh, "busy")).isEqualTo(6_001);
     }
 
