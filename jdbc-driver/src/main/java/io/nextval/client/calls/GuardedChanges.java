@@ -110,7 +110,15 @@ public final class GuardedChanges {
             }
             return run(prepared.program().slot(), REPEATED + prepared.sql(), deadline);
         } catch (ClientException e) {
-            throw isOlder(e) || e.sqlState().equals(EXISTS) ? exists : e;
+            if (e.sqlState().equals(EXISTS)) {
+                throw new ClientException(
+                        EXISTS,
+                        Retry.NEVER,
+                        exists.getMessage()
+                                + ", with another definition. If a DROP came first, the cluster has skipped it, because the sequence is in use; change it with ALTER SEQUENCE, or set nextval.owner=true in the URL",
+                        exists);
+            }
+            throw isOlder(e) ? exists : e;
         }
     }
 
@@ -185,8 +193,7 @@ public final class GuardedChanges {
             return true; // if the cause is an outage, the next statement reports it
         }
         return !found.notices().isEmpty()
-                || found.rows().stream()
-                        .anyMatch(row -> !SequencePosition.of(row, true).untouched());
+                || found.rows().stream().anyMatch(row -> !SequencePosition.of(row).untouched());
     }
 
     private void protect(SequenceRef sequence, Deadline deadline) throws ClientException {

@@ -24,6 +24,9 @@ public record SequencePosition(
     /** Stands for the answer to a query that has failed. */
     public static final SequencePosition UNKNOWN = new SequencePosition(null, 0, 0, 0, false);
 
+    /** Stands for a row that may be out of date, because a group has no quorum. */
+    public static final SequencePosition STALE = new SequencePosition(null, 1, 0, 0, false);
+
     /** Its parameters are the schema and the name. Without a quorum, it answers with a warning. */
     public static final String QUERY =
             "SELECT increment, start_value, min_value, max_value, last_value, numbers_left, cycle,"
@@ -36,27 +39,31 @@ public record SequencePosition(
         query.setString(2, name);
         try (ResultSet row = query.executeQuery()) {
             if (!row.next()) {
-                return null;
+                return query.getWarnings() == null ? null : STALE;
             }
             List<@Nullable Object> values = new ArrayList<>();
             for (int i = 1; i <= row.getMetaData().getColumnCount(); i++) {
                 values.add(row.getObject(i));
             }
-            return of(values, query.getWarnings() == null);
+            return query.getWarnings() == null ? of(values) : STALE;
         }
     }
 
     /**
-     * Reads a row of {@link #QUERY}.
-     *
-     * @param current false if the row came with a warning, so that it may be out of date
+     * Returns a query that waits for a quorum of the sequence's own group, as a draw does. It then
+     * fails with 42501 unless the user has the privilege SELECT.
      */
-    public static SequencePosition of(List<? extends @Nullable Object> row, boolean current) {
+    public static String awaitingQuorum(String quotedName) {
+        return "SELECT is_called FROM " + quotedName;
+    }
+
+    /** Reads a row of {@link #QUERY} that came without a warning. */
+    public static SequencePosition of(List<? extends @Nullable Object> row) {
         long increment = number(row, 0).longValue();
         BigInteger step = number(row, 0);
         BigInteger start = number(row, 1);
         BigInteger end = number(row, increment > 0 ? 3 : 2);
-        if (!current || row.get(5) == null || "loading".equals(row.get(9))) {
+        if (row.get(5) == null || "loading".equals(row.get(9))) {
             return new SequencePosition(null, start.longValue(), increment, end.longValue(), false);
         } else if (row.get(7) != null) {
             boolean untouched =

@@ -40,6 +40,7 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 
 import javax.sql.DataSource;
 
@@ -195,7 +196,7 @@ public final class NextvalCluster {
     }
 
     /**
-     * @param passed the sequences for which the step has succeeded; each tenant can have one
+     * @param passed the sequences that have given a number; each tenant can have one
      */
     private record Postponed(Step step, Set<SequenceName> passed) {}
 
@@ -204,16 +205,23 @@ public final class NextvalCluster {
         postponed.put(named, new Postponed(step, ConcurrentHashMap.newKeySet()));
     }
 
-    /** Runs the sequence's postponed step, until it has succeeded once. */
-    public void finishStart(
+    /**
+     * Draws a number. Until one draw has succeeded, the sequence's postponed step runs first: it
+     * cannot check a sequence that is still missing.
+     */
+    public <T> T afterStart(
             Definition definition,
             SequenceName sequence,
-            SharedSessionContractImplementor session) {
+            SharedSessionContractImplementor session,
+            Supplier<T> draw) {
         Postponed left = postponed.get(definition.sequence());
-        if (left != null && !left.passed().contains(sequence)) {
-            left.step().run(sequence, session);
-            left.passed().add(sequence);
+        if (left == null || left.passed().contains(sequence)) {
+            return draw.get();
         }
+        left.step().run(sequence, session);
+        T number = draw.get();
+        left.passed().add(sequence);
+        return number;
     }
 
     /** Registers an action for {@link #stop}, once for each owner. */
@@ -295,8 +303,29 @@ public final class NextvalCluster {
         return known;
     }
 
-    /** Returns where the sequence continues; an unknown position if it is missing. */
+    /**
+     * Returns where the sequence continues; an unknown position if it is missing. Waits for its
+     * group as a draw does, but not for any other.
+     */
     SequencePosition position(SequenceName sequence) throws SQLException {
+        SequencePosition position = askPosition(sequence);
+        if (position.equals(SequencePosition.STALE)) {
+            try {
+                execute(SequencePosition.awaitingQuorum(sequence.sql()));
+            } catch (SQLException e) {
+                if (!String.valueOf(e.getSQLState()).startsWith("42")) {
+                    throw e;
+                }
+            }
+            position = askPosition(sequence);
+        }
+        if (position.equals(SequencePosition.STALE)) {
+            Advice.unchecked(sequence, "a group of the cluster has no quorum");
+        }
+        return position;
+    }
+
+    private SequencePosition askPosition(SequenceName sequence) throws SQLException {
         try (Connection connection = open();
                 PreparedStatement query = connection.prepareStatement(SequencePosition.QUERY)) {
             for (String schema : sequence.schemas(connection)) {

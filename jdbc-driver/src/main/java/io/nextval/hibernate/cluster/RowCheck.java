@@ -15,6 +15,8 @@ import org.hibernate.tool.schema.spi.SchemaManagementException;
 
 import java.math.BigInteger;
 import java.sql.SQLException;
+import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.List;
 
 /**
@@ -69,7 +71,10 @@ final class RowCheck {
     private void checkPosition(MappedAttribute attribute, SequencePosition before)
             throws SQLException {
         BigInteger used = rows.extreme(attribute, before.increment() > 0, before.end());
-        if (used == null || !before.hasAhead(used) || !cluster.position(sequence).hasAhead(used)) {
+        if (used == null
+                || isInterleaved(attribute, before, used)
+                || !before.hasAhead(used)
+                || !cluster.position(sequence).hasAhead(used)) {
             return;
         }
         cluster.claim(sequence); // moves the sequence past the ids of a replaced optimizer
@@ -79,7 +84,11 @@ final class RowCheck {
         }
         String advance = "SELECT advance(%s, %s)".formatted(literal(), used);
         if (cluster.isTemporary()) {
-            cluster.execute(advance); // a node in memory cannot know what earlier tests have stored
+            // A node in memory cannot know what the tests' fixtures have stored.
+            BigInteger next = used.add(BigInteger.valueOf(now.increment()));
+            if (next.bitLength() < Long.SIZE && attribute.type().holds(next.longValue())) {
+                cluster.execute(advance);
+            }
             return;
         }
         throw new SchemaManagementException(
@@ -93,14 +102,31 @@ final class RowCheck {
                                 UNLESS_INTENDED));
     }
 
+    /** Whether the annotation's increment leaves this number to another writer. */
+    private static boolean isInterleaved(
+            MappedAttribute attribute, SequencePosition position, BigInteger used) {
+        BigInteger next = position.next();
+        BigInteger step = BigInteger.valueOf(attribute.definition().incrementBy());
+        return next != null && used.subtract(next).remainder(step).signum() != 0;
+    }
+
     /** Rows with texts or counters do not show how far the sequence must advance. */
     private void checkStart(MappedAttribute attribute, SeriesOptions options) throws SQLException {
-        Object example = rows.example(attribute, FormatShape.of(options.format()));
+        if (cluster.isTemporary()) {
+            return; // it begins at 1 with every JVM, and its tests have no place to advance it
+        }
+        // Without a date of its own, no document can fall into an earlier year.
+        boolean isOfToday =
+                attribute.definition().date().isEmpty() && !options.timeZone().isEmpty();
+        LocalDate today = isOfToday ? LocalDate.now(ZoneId.of(options.timeZone())) : null;
+        Object example =
+                rows.example(
+                        attribute, FormatShape.of(options.format(), options.calendar(), today));
         if (example == null || !cluster.position(sequence).beginsAtOne()) {
             return;
         }
         throw new SchemaManagementException(
-                "there are rows with %s, such as %s, but the Nextval sequence %s begins at 1, so it would repeat their numbers. Run %s%s"
+                "there are rows with %s, such as %s, but the Nextval sequence %s begins at 1, so it would repeat their numbers in their series and period. Run %s%s"
                         .formatted(
                                 attribute.definition().where(),
                                 oneLine(example.toString()),

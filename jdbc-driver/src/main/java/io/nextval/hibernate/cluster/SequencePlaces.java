@@ -87,7 +87,7 @@ public final class SequencePlaces {
             try {
                 new RowCheck(cluster, name, rows).run(users);
             } catch (SQLException e) {
-                Advice.unchecked(name, e);
+                Advice.unchecked(name, String.valueOf(e.getMessage()));
             }
         }
     }
@@ -100,7 +100,7 @@ public final class SequencePlaces {
             if (!String.valueOf(e.getSQLState()).matches("(42|0A|3F|5[345]).*")) {
                 throw ClusterErrors.of("could not draw from sequence " + name, e);
             }
-            Advice.unchecked(name, e);
+            Advice.unchecked(name, String.valueOf(e.getMessage()));
         }
     }
 

@@ -2,11 +2,13 @@ package io.nextval.hibernate.generation;
 
 import io.nextval.client.IdWait;
 import io.nextval.hibernate.cluster.ClusterErrors;
+import io.nextval.hibernate.cluster.NextvalCluster;
 
 import org.hibernate.engine.spi.SharedSessionContractImplementor;
 import org.jspecify.annotations.Nullable;
 
 import java.sql.SQLException;
+import java.util.function.Supplier;
 
 /** Draws in the transaction, from the reserve where it can, and keeps no track of the number. */
 record PlainMode(AttributeNumbers numbers) implements NumberMode {
@@ -17,12 +19,15 @@ record PlainMode(AttributeNumbers numbers) implements NumberMode {
         if (reserved != null) {
             return numbers.attribute().type().id(reserved, used.sequence());
         }
-        return IdWait.run(used, () -> draw(session, entity, used));
+        NextvalCluster cluster = numbers.service().cluster();
+        Supplier<Object> draw = () -> draw(session, entity, used);
+        return IdWait.run(
+                used,
+                () -> cluster.afterStart(numbers.definition(), used.sequence(), session, draw));
     }
 
     private Object draw(
             SharedSessionContractImplementor session, @Nullable Object entity, UsedSequence used) {
-        numbers.service().cluster().finishStart(numbers.definition(), used.sequence(), session);
         try {
             boolean isCode = numbers.isCode(used);
             return isCode || numbers.definition().drawsOnDemand()

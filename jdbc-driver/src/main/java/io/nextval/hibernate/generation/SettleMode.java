@@ -41,7 +41,12 @@ abstract sealed class SettleMode implements NumberMode permits SettleByValueMode
     @Override
     public Object next(SharedSessionContractImplementor session, @Nullable Object entity) {
         UsedSequence used = numbers.sequenceOf(session);
-        cluster.finishStart(definition, used.sequence(), session);
+        return cluster.afterStart(
+                definition, used.sequence(), session, () -> next(session, entity, used));
+    }
+
+    private Object next(
+            SharedSessionContractImplementor session, @Nullable Object entity, UsedSequence used) {
         try {
             return draw(session, entity, used, numbers.arguments(session, entity));
         } catch (SQLException e) {

@@ -40,11 +40,11 @@ public final class Advice {
                         + step);
     }
 
-    public static void unchecked(SequenceName sequence, Exception cause) {
+    public static void unchecked(SequenceName sequence, String reason) {
         LOGGER.warning(
                 oneLine(
                         "could not check that the Nextval sequence %s is past the existing rows: %s"
-                                .formatted(sequence, cause.getMessage())));
+                                .formatted(sequence, reason)));
     }
 
     /** Logs each warning that came with a number. */

@@ -80,7 +80,7 @@ public record SeriesOptions(
         return calendar().start(date);
     }
 
-    private PeriodCalendar calendar() {
+    public PeriodCalendar calendar() {
         return new PeriodCalendar(Per.valueOf(per.name()), startingMonth, startingDay);
     }
 

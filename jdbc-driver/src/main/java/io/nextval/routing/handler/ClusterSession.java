@@ -85,8 +85,17 @@ public final class ClusterSession {
     @Nullable SequencePosition position(GlobalName sequence, Interruptible by) throws SQLException {
         boolean optional = shared.drawn().contains(sequence);
         try {
-            return drawing(SequencePosition.QUERY, () -> askPosition(sequence, optional, by))
-                    .orElse(null);
+            SequencePosition position = askPosition(sequence, optional, by);
+            if (SequencePosition.STALE.equals(position) && !optional) {
+                awaitQuorum(sequence, by);
+                position = askPosition(sequence, false, by);
+            }
+            if (!SequencePosition.STALE.equals(position)) {
+                return position;
+            }
+            LOG.info(
+                    LogText.oneLine("cannot check the sequence " + sequence + " without a quorum"));
+            return SequencePosition.UNKNOWN;
         } catch (SQLException e) {
             boolean waited =
                     ClientException.unanswered(e) != null || "57014".equals(e.getSQLState());
@@ -98,7 +107,23 @@ public final class ClusterSession {
         }
     }
 
-    private Optional<SequencePosition> askPosition(
+    private void awaitQuorum(GlobalName sequence, Interruptible by) throws SQLException {
+        try {
+            execute(SequencePosition.awaitingQuorum(sequence.quoted()), by);
+        } catch (SQLException e) {
+            if (!String.valueOf(e.getSQLState()).startsWith("42")) {
+                throw e;
+            }
+        }
+    }
+
+    private @Nullable SequencePosition askPosition(
+            GlobalName sequence, boolean optional, Interruptible by) throws SQLException {
+        return drawing(SequencePosition.QUERY, () -> queryPosition(sequence, optional, by))
+                .orElse(null);
+    }
+
+    private Optional<SequencePosition> queryPosition(
             GlobalName sequence, boolean optional, Interruptible by) throws SQLException {
         try (PreparedStatement query =
                 by.started(open().prepareStatement(SequencePosition.QUERY))) {

@@ -115,7 +115,7 @@ final class LocalSequenceCheck {
 
     private static void compare(NamedSequence name, LocalSequence local, SequencePosition global)
             throws SQLException {
-        BigInteger reached = local.farthest(global.increment());
+        BigInteger reached = local.farthest(global);
         if (global.hasAhead(reached)) {
             throw RoutingErrors.refused(
                     "the global sequence %s would repeat numbers: its next value is %s, and the database's own sequence of that name has reached %s. Move the global sequence past it with nextval import, or take it out of nextval.sequences; see docs/start/existing-application.md. If the database's numbers may be repeated, set nextval.ignoreLocalSequences=%s"

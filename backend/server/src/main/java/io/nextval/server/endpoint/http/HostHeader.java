@@ -34,7 +34,7 @@ final class HostHeader {
             return true; // a browser always sends the header
         }
         String host = header.replaceFirst(":[0-9]*$", "");
-        return host.matches("(?i)[^.]+|.+\\.(internal|local|localhost)\\.?")
+        return host.matches("(?i)[^.]+|.+\\.(internal|local|localhost|svc)\\.?")
                 || own.stream().anyMatch(host::equalsIgnoreCase);
     }
 

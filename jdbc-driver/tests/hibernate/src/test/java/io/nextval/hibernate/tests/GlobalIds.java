@@ -218,7 +218,7 @@ final class GlobalIds
         HikariDataSource pool = new HikariDataSource();
         pool.setJdbcUrl(way == Way.ANNOTATION ? "jdbc:" + database : wrapping.toString());
         all.put(Orm.ENTITIES, pool);
-        all.put(Orm.URL, url.toString());
+        all.putIfAbsent(Orm.URL, url.toString());
         try {
             instances.push(
                     new Instance(way, Orm.build(all, entities.toArray(Class<?>[]::new)), pool));

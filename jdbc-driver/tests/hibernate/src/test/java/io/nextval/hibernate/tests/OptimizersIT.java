@@ -88,7 +88,7 @@ final class OptimizersIT {
                 + Postgres.database(database).getPortNumbers()[0]
                 + "/"
                 + database
-                + "?user=postgres&nextval.cluster=mem:OptimizersIT&nextval.sequences=local_seq";
+                + "?user=postgres&nextval.owner=false&nextval.cluster=mem:OptimizersIT&nextval.sequences=local_seq";
     }
 
     @AfterAll
@@ -293,8 +293,8 @@ final class OptimizersIT {
     }
 
     @Test
-    void aSingleDatabaseStillRecreatesItsSequence() throws SQLException {
-        String alone = east.replace("=local_seq", "=local_seq&nextval.schema=alone");
+    void anApplicationWithANodeInItsJvmRecreatesItsSequence() throws SQLException {
+        String alone = east.replace("nextval.owner=false", "nextval.schema=alone");
         numbers.execute("CREATE SCHEMA alone");
         assertThat(store(open(alone, "pooled", Orm.DDL, "create"), 2)).containsExactly(1L, 2L);
         assertThat(store(open(alone, "pooled-lo", Orm.DDL, "create"), 2)).containsExactly(1L, 2L);

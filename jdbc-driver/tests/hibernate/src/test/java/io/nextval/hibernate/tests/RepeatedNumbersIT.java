@@ -59,6 +59,25 @@ final class RepeatedNumbersIT {
         @Nullable String code;
     }
 
+    @Entity(name = "Annotated")
+    static class Odd {
+        @Id
+        @NextvalSequence(value = "local_seq", incrementBy = 2)
+        @Nullable Long id;
+    }
+
+    @Entity(name = "Bill")
+    static class Today {
+        @Id long id = 9;
+
+        @NextvalSequence(
+                value = "local_seq",
+                per = Period.YEAR,
+                timeZone = "UTC",
+                format = "{YY}-{N}")
+        @Nullable String code;
+    }
+
     @Entity(name = "Bill")
     static class Later {
         @Id long id = 9;
@@ -117,9 +136,10 @@ final class RepeatedNumbersIT {
     @Test
     @Tag("every-version")
     void withoutASchemaActionItFailsEachInsertUntilItIsAdvanced() throws SQLException {
-        ids.create(Way.ANNOTATION, "");
         ids.sql("INSERT INTO Annotated VALUES (7)");
         Instance instance = ids.start(Way.ANNOTATION, NONE);
+        assertRefused(() -> instance.insert(1), "does not exist");
+        ids.create(Way.ANNOTATION, "");
         assertRefused(() -> instance.insert(1), "up to 7");
         assertRefused(() -> instance.insert(1), "returns 1 next");
         ids.cluster().execute("SELECT advance('local_seq', 7)");
@@ -206,6 +226,34 @@ final class RepeatedNumbersIT {
         Coded bill = new Coded();
         persist(instance, bill);
         assertThat(bill.code).isEqualTo("F_2026-002");
+    }
+
+    @Test
+    void earlierYearsDoNotCountIfEveryDocumentIsOfToday() throws SQLException {
+        ids.sql("INSERT INTO Bill (id, code) VALUES (1, '19-1')");
+        start(Today.class, UPDATE);
+        ids.sql(
+                "INSERT INTO Bill (id, code) VALUES (2, to_char(now() AT TIME ZONE 'UTC', 'YY-1'))");
+        assertRefused(() -> start(Today.class, UPDATE), "ADVANCE COUNTERS");
+    }
+
+    @Test
+    void theIdsOfAnotherWriterMayLieBetweenThoseOfTheSequence() throws SQLException {
+        ids.cluster().execute("CREATE SEQUENCE local_seq INCREMENT BY 2");
+        ids.sql("INSERT INTO Annotated VALUES (100)");
+        start(Odd.class, VALIDATE);
+        ids.sql("INSERT INTO Annotated VALUES (101)");
+        assertRefused(() -> start(Odd.class, VALIDATE), "up to 101");
+    }
+
+    @Test
+    void aNodeInMemoryAcceptsTheFixturesOfTests() throws SQLException {
+        ids.sql("INSERT INTO Bill (id, code) VALUES (5, 'F_2026-001')");
+        ids.sql("INSERT INTO Annotated VALUES (" + Long.MAX_VALUE + ")");
+        String inMemory = Orm.URL + "=" + ids.cluster().url();
+        ids.start(Way.ANNOTATION, List.of(Coded.class), UPDATE, inMemory);
+        ids.cluster().execute("DROP SEQUENCE local_seq");
+        assertThat(ids.start(Way.ANNOTATION, UPDATE, inMemory).insert(1)).containsExactly(1L);
     }
 
     @Test
