@@ -66,7 +66,9 @@ final class SharedSequencesFaultIT {
         TestCluster cluster = clusters.start(3);
         Sql.execute(
                 cluster.url(),
-                "CREATE SEQUENCE visits",
+                "FOR DATABASE 'eu' CREATE SEQUENCE visits START 70",
+                "FOR DATABASE 'eu' DROP SEQUENCE visits",
+                "FOR DATABASE 'eu' CREATE SEQUENCE visits",
                 "FOR DATABASE 'eu' USE SEQUENCE visits",
                 "SELECT nextval('visits')",
                 "FOR DATABASE 'eu' USE SEQUENCE visits FROM 1",

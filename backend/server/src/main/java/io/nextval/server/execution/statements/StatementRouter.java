@@ -15,6 +15,7 @@ import io.nextval.server.execution.expressions.ComputedArguments;
 import io.nextval.server.execution.statements.ddl.ClusterStatements;
 import io.nextval.server.execution.statements.ddl.CommandPlanner;
 import io.nextval.server.execution.statements.ddl.CreateSequenceBatch;
+import io.nextval.server.execution.statements.ddl.DatabaseLabels;
 import io.nextval.server.execution.statements.ddl.DropWarnings;
 import io.nextval.server.execution.statements.ddl.FormatChecks;
 import io.nextval.server.execution.statements.ddl.OptimizerStatement;
@@ -414,7 +415,10 @@ public final class StatementRouter implements AutoCloseable {
                     new CommandPlanner.Planned(
                                     group, CommandPlanner.actor(statement, schema, context))
                             .proposed(
-                                    CommandPlanner.of(statement, ticket, schema, context),
+                                    DatabaseLabels.distrusted(
+                                            CommandPlanner.of(statement, ticket, schema, context),
+                                            view,
+                                            group),
                                     AnswerMessages.of(statement, schema, context.schemas()));
             return formats.checked(drops.warned(optimizers.warned(proposed)));
         } catch (CommandFormatException e) {

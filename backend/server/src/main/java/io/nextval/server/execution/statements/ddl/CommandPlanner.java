@@ -63,11 +63,6 @@ import java.util.List;
 
 /** Turns DDL statements into log commands. Stateless. */
 public final class CommandPlanner {
-    /**
-     * The label of every change that a wrapping URL sends. No sequence records it, so a driver's
-     * own label never counts as proof that only its database uses the sequence.
-     */
-    private static final String NO_DATABASE = "a wrapping URL";
 
     private CommandPlanner() {}
 
@@ -228,8 +223,7 @@ public final class CommandPlanner {
                     advance.positions());
         } else if (statement instanceof ForDatabase of) {
             return new ForDatabaseCommand(
-                    of.statement() instanceof CreateSequence ? of.database() : NO_DATABASE,
-                    of(of.statement(), ticket, sessionSchema, context));
+                    of.database(), of(of.statement(), ticket, sessionSchema, context));
         } else if (statement instanceof UseSequence use) {
             String schema = schemas.of(use.name(), sessionSchema, Schemas.Use.FUNCTION).name();
             String name = use.name().name();
@@ -237,7 +231,7 @@ public final class CommandPlanner {
             return value == null
                     ? new UseSequenceCommand(ticket, schema, name, use.database())
                     : new ForDatabaseCommand(
-                            NO_DATABASE,
+                            use.database(),
                             new SetValueCommand(ticket, schema, name, value, use.called()));
         } else if (statement instanceof CreateSchema create) {
             if (!context.actor().unlimited()) {

@@ -1,0 +1,42 @@
+package io.nextval.server.execution.statements.ddl;
+
+import io.nextval.server.cluster.ClusterView;
+import io.nextval.server.command.Command;
+import io.nextval.server.command.CreateSequenceCommand;
+import io.nextval.server.command.ForDatabaseCommand;
+import io.nextval.server.command.value.Target;
+import io.nextval.server.consensus.raft.GroupReplica;
+import io.nextval.server.state.view.SequenceInfo;
+
+/**
+ * Keeps the label of a database from moving back or dropping a sequence that has issued numbers.
+ * Current drivers record no label when they draw, so a driver of 0.8.0 would seem to be the only
+ * user. Stateless.
+ */
+public final class DatabaseLabels {
+    /** The label that current drivers send with a change. No sequence records it. */
+    private static final String NEVER_RECORDED = "a wrapping URL";
+
+    private DatabaseLabels() {}
+
+    /** Returns the command to propose. */
+    public static Command.Ticketed distrusted(
+            Command.Ticketed command, ClusterView view, int group) {
+        GroupReplica replica = view.replica(group);
+        Target target = command.target();
+        if (replica == null
+                || target == null
+                || !(command instanceof ForDatabaseCommand labelled)
+                || labelled.command() instanceof CreateSequenceCommand) {
+            return command;
+        }
+        SequenceInfo sequence =
+                replica.lastKnown(state -> state.sequenceInfo(target.schema(), target.name()));
+        boolean hasIssued =
+                sequence != null
+                        && (sequence.isCalled()
+                                || (sequence.counters() != null
+                                        && sequence.counters().count() > 0));
+        return hasIssued ? new ForDatabaseCommand(NEVER_RECORDED, labelled.command()) : command;
+    }
+}
