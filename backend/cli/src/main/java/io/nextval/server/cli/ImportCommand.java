@@ -401,12 +401,17 @@ final class ImportCommand implements Callable<Integer> {
         if (byRule && positions != null && positions.margin().values() == MarginRule.VALUES_MIN) {
             MarginRule.requireKnownAge(Duration.between(positions.taken(), Instant.now()));
         }
-        if (byRule && positions != null && positions.mayBeRefused()) {
+        if (byRule && positions != null) {
             DumpedSequences sequences = new DumpedSequences();
             file.read(DumpedSequences::needs, sequences::take);
             MissingMargins missing = sequences.missingMargins(positions, loaded);
-            if (!missing.isEmpty()) {
+            if (!missing.isEmpty() && positions.mayBeRefused()) {
                 refuse(missing.referToRestore());
+            } else if (!missing.isEmpty()) {
+                ("Action is needed if numbers were issued after this dump. Before clients resume, "
+                                + missing.referToRestore())
+                        .lines()
+                        .forEach(streams::warn);
             }
         }
         ImportOptions options = writing(0, byRule, positions);

@@ -163,9 +163,12 @@ final class MissingMarginIT {
             Files.copy(text, dump);
         }
 
-        Run.of(command.formatted(fresh, dump).split(" ", -1)).done();
+        Run load = Run.of(command.formatted(fresh, dump).split(" ", -1)).done();
 
         assertThat(Sql.rows(fresh, "SELECT state FROM nextval.numbers")).contains("settled");
+        assertThat(load.err())
+                .containsIgnoringCase("before clients resume")
+                .contains("--margin public.");
     }
 
     @Test
