@@ -1,6 +1,5 @@
 package io.nextval.routing.database;
 
-import io.nextval.client.sequences.SequencePosition;
 import io.nextval.routing.text.NamedSequence;
 import io.nextval.routing.text.Vendor;
 import io.nextval.rules.SqlQuotes;
@@ -17,18 +16,8 @@ import java.sql.Statement;
 import java.util.Locale;
 import java.util.Set;
 
-/**
- * The numbers from {@code first} to {@code last} that a sequence of the database has passed.
- *
- * @param skipped the signed distance at their end that a crash or a failover may have added
- */
-public record LocalSequence(BigInteger first, BigInteger last, BigInteger skipped) {
-    /** PostgreSQL logs so many values ahead, and continues after them when it recovers. */
-    private static final int LOGGED_AHEAD = 32;
-
-    /** A sequence that stands at the limit of an integer type was disabled, not used up. */
-    private static final Set<Integer> TYPE_BITS = Set.of(15, 31, 63);
-
+/** The numbers from {@code first} to {@code last} that a sequence of the database has passed. */
+public record LocalSequence(BigInteger first, BigInteger last) {
     private static final int TIMEOUT_SECONDS = 5;
 
     /** A standby shows a position up to 32 values ahead of the primary's, which is no evidence. */
@@ -85,12 +74,17 @@ public record LocalSequence(BigInteger first, BigInteger last, BigInteger skippe
     }
 
     /**
-     * Returns the passed number that lies farthest in the direction of the global sequence. Once
-     * that has left its start, as by an import, numbers that were possibly skipped do not count.
+     * Whether it stands at the limit of an integer type, as a cut-over leaves one without a cap.
      */
-    public BigInteger farthest(SequencePosition global) {
-        BigInteger reached = global.untouched() ? last : last.subtract(skipped);
-        return global.increment() > 0 ? first.max(reached) : first.min(reached);
+    public boolean isAtTheLimitOfItsType() {
+        BigInteger magnitude = last.signum() < 0 ? last.not() : last;
+        return Set.of(15, 31, 63).contains(last.bitLength())
+                && magnitude.bitCount() == last.bitLength();
+    }
+
+    /** Returns the passed number that lies farthest in the direction of this increment. */
+    public BigInteger farthest(long increment) {
+        return increment > 0 ? first.max(last) : first.min(last);
     }
 
     private static @Nullable LocalSequence ofPostgres(Connection database, NamedSequence name)
@@ -104,11 +98,10 @@ public record LocalSequence(BigInteger first, BigInteger last, BigInteger skippe
                     return null;
                 }
                 // The function needs only USAGE, but does not show the position after a restart.
-                // The fourth column says whether a recovery may have been the last change.
                 String position =
                         row.getBoolean(4)
-                                ? "last_value::numeric + is_called::int * %2$d, log_cnt = 0 FROM %3$s"
-                                : "pg_catalog.pg_sequence_last_value(%4$s)::numeric + %2$d, true";
+                                ? "last_value::numeric + is_called::int * %2$d FROM %3$s"
+                                : "pg_catalog.pg_sequence_last_value(%4$s)::numeric + %2$d";
                 return ofQuery(
                         database,
                         String.format(
@@ -173,17 +166,8 @@ public record LocalSequence(BigInteger first, BigInteger last, BigInteger skippe
         }
         BigInteger first = row.getBigDecimal(1).toBigInteger();
         BigInteger increment = row.getBigDecimal(2).toBigInteger();
-        BigInteger last = next.toBigInteger().subtract(increment);
-        BigInteger magnitude = last.signum() < 0 ? last.not() : last;
-        boolean isDisabled =
-                TYPE_BITS.contains(last.bitLength()) && magnitude.bitCount() == last.bitLength();
-        boolean mayHaveRecovered = row.getMetaData().getColumnCount() > 3 && row.getBoolean(4);
-        return next.toBigInteger().equals(first) || isDisabled
+        return next.toBigInteger().equals(first)
                 ? null
-                : new LocalSequence(
-                        first,
-                        last,
-                        increment.multiply(
-                                BigInteger.valueOf(mayHaveRecovered ? LOGGED_AHEAD : 0)));
+                : new LocalSequence(first, next.toBigInteger().subtract(increment));
     }
 }

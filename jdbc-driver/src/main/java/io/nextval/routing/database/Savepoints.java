@@ -4,9 +4,12 @@ import org.jspecify.annotations.Nullable;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Savepoint;
+import java.sql.Statement;
 
-/** Keeps the driver's queries from aborting the application's transaction in PostgreSQL. */
+/**
+ * Keeps the driver's queries from aborting the application's transaction in PostgreSQL. It sends
+ * SQL, because drivers and pools refuse JDBC's rollback to a savepoint within a JTA transaction.
+ */
 public final class Savepoints {
     public interface Query<T> {
         @Nullable T run() throws SQLException;
@@ -14,30 +17,20 @@ public final class Savepoints {
 
     private Savepoints() {}
 
-    /**
-     * Runs a query that only reads. It rolls back only after a failure, because some pools refuse
-     * that within a JTA transaction.
-     */
+    /** Runs the query, and rolls back to the state before it, which also releases its locks. */
     public static <T> @Nullable T around(Connection database, Query<T> query) throws SQLException {
-        if (database.getAutoCommit()) {
+        if (database.getAutoCommit()
+                || !"PostgreSQL".equals(database.getMetaData().getDatabaseProductName())) {
             return query.run();
         }
-        Savepoint before = database.setSavepoint();
-        try {
-            return query.run();
-        } catch (SQLException e) {
-            database.rollback(before);
-            throw e;
-        } finally {
-            release(database, before);
-        }
-    }
-
-    /** Otherwise the rest of the transaction would be a subtransaction in PostgreSQL. */
-    private static void release(Connection database, Savepoint savepoint) {
-        try {
-            database.releaseSavepoint(savepoint);
-        } catch (SQLException e) { // Oracle and SQL Server keep it until the transaction ends
+        try (Statement statement = database.createStatement()) {
+            statement.execute("SAVEPOINT nextval_check");
+            try {
+                return query.run();
+            } finally {
+                statement.execute("ROLLBACK TO SAVEPOINT nextval_check");
+                statement.execute("RELEASE SAVEPOINT nextval_check");
+            }
         }
     }
 }

@@ -24,9 +24,10 @@ import java.util.logging.Logger;
  * database's own sequence of that name. Each connection has an instance.
  *
  * <p>The evidence is a local position between the cluster's next value and its limit. A cut-over
- * keeps the local sequence before that range, and the way back restarts it beyond. The local
- * sequence is read first, because the cluster's only moves forward. Once a URL has drawn from a
- * sequence, it is not checked again, so the check never stops an application that is inserting.
+ * keeps the local sequence before that range or disables it, and the way back restarts it beyond.
+ * The local sequence is read first, because the cluster's only moves forward. Once a URL has drawn
+ * from a sequence, it is not checked again, so the check never stops an application that is
+ * inserting.
  */
 final class LocalSequenceCheck {
     private static final Logger LOG = Logger.getLogger("io.nextval.routing");
@@ -65,7 +66,9 @@ final class LocalSequenceCheck {
         LocalSequence local = read(created.name());
         if (local != null) {
             SequencePosition existing = connection.cluster().position(created.name().global(), by);
-            compare(created.name(), local, existing == null ? created.position() : existing);
+            if (existing == null || !local.isAtTheLimitOfItsType()) {
+                compare(created.name(), local, existing == null ? created.position() : existing);
+            }
         }
     }
 
@@ -73,7 +76,7 @@ final class LocalSequenceCheck {
         LocalSequence local = drawn.contains(new Use(scope, name)) ? null : read(name);
         SequencePosition global =
                 local == null ? null : connection.cluster().position(name.global(), by);
-        if (local != null && global != null) {
+        if (local != null && global != null && !local.isAtTheLimitOfItsType()) {
             compare(name, local, global);
         }
     }
@@ -115,7 +118,7 @@ final class LocalSequenceCheck {
 
     private static void compare(NamedSequence name, LocalSequence local, SequencePosition global)
             throws SQLException {
-        BigInteger reached = local.farthest(global);
+        BigInteger reached = local.farthest(global.increment());
         if (global.hasAhead(reached)) {
             throw RoutingErrors.refused(
                     "the global sequence %s would repeat numbers: its next value is %s, and the database's own sequence of that name has reached %s. Move the global sequence past it with nextval import, or take it out of nextval.sequences; see docs/start/existing-application.md. If the database's numbers may be repeated, set nextval.ignoreLocalSequences=%s"

@@ -111,10 +111,7 @@ final class UsedLocalSequencesIT {
                     START 1 | SELECT setval('s', 501, false) | START 501 | SELECT 1 | false
                     START 1 | SELECT setval('s', 501, false) | START 500 | SELECT 1 | true
                     START 1 | SELECT setval('s', 500) | START 1 | SELECT setval('s', 501, false) | false
-                    START 499 | SELECT nextval('s'), nextval('s') | START 1 | SELECT setval('s', 500, false) | true
-                    # A failover leaves the position that setval leaves, up to 32 values further on.
-                    START 1 | SELECT setval('s', 531) | START 1 | SELECT setval('s', 500, false) | false
-                    START 1 | SELECT setval('s', 532) | START 1 | SELECT setval('s', 500, false) | true
+                    START 1 | SELECT setval('s', 500) | START 1 | SELECT setval('s', 500, false) | true
                     AS integer | SELECT setval('s', 2147483647) | START 1 | SELECT 1 | false
                     INCREMENT -1 | SELECT setval('s', -9223372036854775808) | INCREMENT -1 | SELECT 1 | false
                     INCREMENT 50 | SELECT setval('s', 501) | INCREMENT 50 | ALTER SEQUENCE s RESTART 551 | false
@@ -154,6 +151,14 @@ final class UsedLocalSequencesIT {
             Numbers.run(connection, "CREATE SEQUENCE s START WITH 501");
             Numbers.run(connection, "CREATE SEQUENCE IF NOT EXISTS s");
             assertThat(Numbers.of(connection, DRAW)).containsExactly(501L);
+        }
+    }
+
+    @Test
+    void refusesToCreateASequenceThatTheDatabaseHasUsedUp() throws SQLException {
+        Numbers.run(database, "CREATE SEQUENCE s AS integer", "SELECT setval('s', 2147483647)");
+        try (Connection connection = open()) {
+            assertRefused(connection, "CREATE SEQUENCE s");
         }
     }
 
