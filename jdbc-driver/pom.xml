@@ -44,6 +44,7 @@
       org.hibernate.engine.config.spi
       org.hibernate.engine.jdbc.connections.spi
       org.hibernate.engine.jdbc.dialect.spi
+      org.hibernate.engine.jdbc.env.spi
       org.hibernate.engine.jdbc.spi
       org.hibernate.engine.spi
       org.hibernate.engine.transaction.jta.platform.spi

@@ -1,5 +1,6 @@
 package io.nextval.hibernate.cluster;
 
+import io.nextval.client.sequences.SequencePosition;
 import io.nextval.hibernate.mapping.Advice;
 import io.nextval.hibernate.mapping.BootAccess;
 import io.nextval.hibernate.mapping.BootAccess.Reading;
@@ -73,18 +74,37 @@ public final class ExistingRows {
         return EntitySessions.hasDatabasePerTenant(factory);
     }
 
+    /** Returns the greatest number, or the least; null if there is none, or they are texts. */
+    @Nullable BigInteger extreme(MappedAttribute attribute, boolean greatest) {
+        return extreme(attribute, greatest, List.of());
+    }
+
     /**
-     * Returns the greatest number up to the end, or the least down to it; null if there is none, or
-     * they are texts.
+     * Returns the farthest number up to the sequence's end. If the annotation asks for the
+     * sequence's increment, the numbers between its steps belong to other writers.
      */
-    @Nullable BigInteger extreme(MappedAttribute attribute, boolean greatest, long end) {
+    @Nullable BigInteger ahead(MappedAttribute attribute, SequencePosition position) {
+        long step = position.increment();
+        List<String> conditions = new ArrayList<>();
+        if (position.end() != Long.MAX_VALUE && position.end() != Long.MIN_VALUE) {
+            conditions.add("%1$s " + (step > 0 ? "<= " : ">= ") + position.end());
+        }
+        if (Math.abs(step) > 1 && step == attribute.definition().incrementBy()) {
+            conditions.add("mod(%1$s - (" + position.next() + "), " + Math.abs(step) + ") = 0");
+        }
+        return extreme(attribute, step > 0, conditions);
+    }
+
+    private @Nullable BigInteger extreme(
+            MappedAttribute attribute, boolean greatest, List<String> conditions) {
         if (attribute.type() == IdType.STRING) {
             return null;
         }
-        String query = greatest ? "select max(%1$s) from %2$s" : "select min(%1$s) from %2$s";
-        if (end != Long.MAX_VALUE && end != Long.MIN_VALUE) {
-            query += " where %1$s " + (greatest ? "<= " : ">= ") + end;
-        }
+        String query =
+                (greatest ? "select max(%1$s) from %2$s" : "select min(%1$s) from %2$s")
+                        + (conditions.isEmpty()
+                                ? ""
+                                : " where " + String.join(" and ", conditions));
         return values(attribute, query, value -> true).stream()
                 .map(value -> new BigDecimal(value).toBigInteger())
                 .reduce(greatest ? BigInteger::max : BigInteger::min)
@@ -94,7 +114,7 @@ public final class ExistingRows {
     /** Returns a positive number or a text of this shape that a row has; null if none has one. */
     @Nullable Object example(MappedAttribute attribute, FormatShape shape) {
         if (attribute.type() != IdType.STRING) {
-            BigInteger greatest = extreme(attribute, true, Long.MAX_VALUE);
+            BigInteger greatest = extreme(attribute, true);
             return greatest != null && greatest.signum() > 0 ? greatest : null;
         }
         String query =

@@ -176,8 +176,11 @@ public final class NextvalCluster {
     }
 
     /** Whether the cluster is a node in this JVM that forgets everything when it stops. */
-    boolean isTemporary() {
-        return settings().url().startsWith("jdbc:nextval:mem:");
+    boolean isTemporary() throws SQLException {
+        try (Connection connection = open()) {
+            return String.valueOf(connection.getMetaData().getURL())
+                    .startsWith("jdbc:nextval:mem:");
+        }
     }
 
     /** Whether another factory's reserve keeps the sequence's inserts going during an outage. */
@@ -196,13 +199,14 @@ public final class NextvalCluster {
     }
 
     /**
-     * @param passed the sequences that have given a number; each tenant can have one
+     * @param perTenant whether each tenant has its own tables
+     * @param passed the sequences that have given a number, each with its tenant if that matters
      */
-    private record Postponed(Step step, Set<SequenceName> passed) {}
+    private record Postponed(Step step, boolean perTenant, Set<List<Object>> passed) {}
 
     /** Leaves a step to the first number of the sequence that an annotation names. */
-    void postpone(SequenceName named, Step step) {
-        postponed.put(named, new Postponed(step, ConcurrentHashMap.newKeySet()));
+    void postpone(SequenceName named, boolean perTenant, Step step) {
+        postponed.put(named, new Postponed(step, perTenant, ConcurrentHashMap.newKeySet()));
     }
 
     /**
@@ -215,12 +219,19 @@ public final class NextvalCluster {
             SharedSessionContractImplementor session,
             Supplier<T> draw) {
         Postponed left = postponed.get(definition.sequence());
-        if (left == null || left.passed().contains(sequence)) {
+        if (left == null) {
+            return draw.get();
+        }
+        List<Object> user =
+                List.of(
+                        sequence,
+                        left.perTenant() ? String.valueOf(session.getTenantIdentifierValue()) : "");
+        if (left.passed().contains(user)) {
             return draw.get();
         }
         left.step().run(sequence, session);
         T number = draw.get();
-        left.passed().add(sequence);
+        left.passed().add(user);
         return number;
     }
 

@@ -60,9 +60,11 @@ final class RowCheck {
             if (!each.ownsItsColumn() || !((isPlain && each.isId()) || position.beginsAtOne())) {
                 continue;
             }
-            if (isPlain) {
+            if (position.next() == null && !options.hasCounters()) {
+                return; // it cycles
+            } else if (isPlain) {
                 checkPosition(each, position);
-            } else if (options.hasCounters() || position.next() != null) { // else it cycles
+            } else {
                 checkStart(each, options);
             }
         }
@@ -70,11 +72,8 @@ final class RowCheck {
 
     private void checkPosition(MappedAttribute attribute, SequencePosition before)
             throws SQLException {
-        BigInteger used = rows.extreme(attribute, before.increment() > 0, before.end());
-        if (used == null
-                || isInterleaved(attribute, before, used)
-                || !before.hasAhead(used)
-                || !cluster.position(sequence).hasAhead(used)) {
+        BigInteger used = rows.ahead(attribute, before);
+        if (used == null || !before.hasAhead(used) || !cluster.position(sequence).hasAhead(used)) {
             return;
         }
         cluster.claim(sequence); // moves the sequence past the ids of a replaced optimizer
@@ -100,14 +99,6 @@ final class RowCheck {
                                 now.next(),
                                 advance,
                                 UNLESS_INTENDED));
-    }
-
-    /** Whether the annotation's increment leaves this number to another writer. */
-    private static boolean isInterleaved(
-            MappedAttribute attribute, SequencePosition position, BigInteger used) {
-        BigInteger next = position.next();
-        BigInteger step = BigInteger.valueOf(attribute.definition().incrementBy());
-        return next != null && used.subtract(next).remainder(step).signum() != 0;
     }
 
     /** Rows with texts or counters do not show how far the sequence must advance. */

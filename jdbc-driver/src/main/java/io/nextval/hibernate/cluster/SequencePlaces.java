@@ -75,6 +75,7 @@ public final class SequencePlaces {
     private void checkRowsLater(SequenceName name, List<MappedAttribute> users) {
         cluster.postpone(
                 name,
+                rows.arePerTenant(),
                 (sequence, session) -> {
                     if (!cluster.servesOnlyFromReserve(sequence)) {
                         checkRows(sequence, users, rows.in(session));
@@ -111,6 +112,7 @@ public final class SequencePlaces {
         }
         cluster.postpone(
                 name,
+                rows.arePerTenant(),
                 (sequence, session) ->
                         new SequencePlaces(cluster, rows.in(session)).prepare(Map.of(name, users)));
         cluster.log()
@@ -181,7 +183,7 @@ public final class SequencePlaces {
             BigInteger used =
                     wanted.options().hasCounters()
                             ? null
-                            : rows.extreme(each, wanted.incrementBy() > 0, Long.MAX_VALUE);
+                            : rows.extreme(each, wanted.incrementBy() > 0);
             if (used != null) {
                 begin = behind(used, begin, wanted.incrementBy(), each.type());
             }

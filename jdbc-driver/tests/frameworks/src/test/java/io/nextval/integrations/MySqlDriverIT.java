@@ -230,7 +230,7 @@ final class MySqlDriverIT {
                     });
         }
         assertThat(ids).containsExactlyElementsOf(LongStream.rangeClosed(1, ROWS).boxed().toList());
-        Hibernate.nextBehindTheReserve(NEXTVAL, "vouchers", 150);
+        assertThat(Sql.numbers(NEXTVAL, "SELECT nextval('vouchers')")).containsExactly(ROWS + 1L);
         assertThat(Sql.numbers(SERVER.url(), "SELECT count(*) FROM orders"))
                 .as("the table that stands for the sequence of the other entity")
                 .containsExactly(1L);

@@ -15,6 +15,7 @@ import jakarta.persistence.GenerationType;
 import jakarta.persistence.Id;
 
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.hibernate.SessionFactory;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -27,7 +28,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import java.sql.SQLException;
 import java.time.LocalDate;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** What Hibernate refuses because a number would repeat, and what it must not refuse. */
 @Timeout(60)
@@ -242,8 +245,22 @@ final class RepeatedNumbersIT {
         ids.cluster().execute("CREATE SEQUENCE local_seq INCREMENT BY 2");
         ids.sql("INSERT INTO Annotated VALUES (100)");
         start(Odd.class, VALIDATE);
-        ids.sql("INSERT INTO Annotated VALUES (101)");
-        assertRefused(() -> start(Odd.class, VALIDATE), "up to 101");
+        ids.sql("INSERT INTO Annotated VALUES (11)");
+        assertRefused(() -> start(Odd.class, VALIDATE), "up to 11");
+    }
+
+    @Test
+    void theTableOfEachTenantIsChecked() throws SQLException {
+        ids.create(Way.ANNOTATION, "");
+        Shop.sql(
+                "DROP SCHEMA IF EXISTS acme, beta CASCADE; CREATE SCHEMA acme; CREATE SCHEMA beta;"
+                        + " CREATE TABLE acme.Annotated (id bigint); CREATE TABLE beta.Annotated AS SELECT 7 AS id");
+        Map<String, Object> settings = new HashMap<>(SchemaPerTenant.settings());
+        settings.put(Orm.URL, "jdbc:nextval://127.0.0.1:" + ids.relay().port());
+        try (SessionFactory factory = Orm.build(settings, GlobalIds.Annotated.class)) {
+            Shop.store(factory, "acme", new GlobalIds.Annotated());
+            assertRefused(() -> Shop.store(factory, "beta", new GlobalIds.Annotated()), "up to 7");
+        }
     }
 
     @Test
