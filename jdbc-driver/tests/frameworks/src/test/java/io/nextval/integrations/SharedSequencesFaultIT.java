@@ -72,8 +72,10 @@ final class SharedSequencesFaultIT {
                 "FOR DATABASE 'eu' USE SEQUENCE visits",
                 "SELECT nextval('visits')",
                 "FOR DATABASE 'eu' USE SEQUENCE visits FROM 1",
+                "FOR DATABASE 'eu' DROP SEQUENCE visits",
+                "ALTER SEQUENCE visits RESTART WITH 5",
                 "FOR DATABASE 'eu' DROP SEQUENCE visits");
-        assertThat(Sql.numbers(cluster.url(), "SELECT nextval('visits')")).containsExactly(2L);
+        assertThat(Sql.numbers(cluster.url(), "SELECT nextval('visits')")).containsExactly(5L);
 
         POSTGRES.execute("CREATE SEQUENCE visits", "SELECT setval('visits', 500)");
         String url = POSTGRES.wrappedUrl(cluster.node("n1").address().client(), "visits");

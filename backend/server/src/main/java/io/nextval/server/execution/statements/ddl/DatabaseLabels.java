@@ -24,17 +24,20 @@ public final class DatabaseLabels {
             Command.Ticketed command, ClusterView view, int group) {
         GroupReplica replica = view.replica(group);
         Target target = command.target();
-        if (replica == null
-                || target == null
+        if (target == null
                 || !(command instanceof ForDatabaseCommand labelled)
                 || labelled.command() instanceof CreateSequenceCommand) {
             return command;
+        }
+        if (replica == null) {
+            return new ForDatabaseCommand(NEVER_RECORDED, labelled.command());
         }
         SequenceInfo sequence =
                 replica.lastKnown(state -> state.sequenceInfo(target.schema(), target.name()));
         boolean hasIssued =
                 sequence != null
                         && (sequence.isCalled()
+                                || sequence.lastValue() != sequence.definition().start()
                                 || (sequence.counters() != null
                                         && sequence.counters().count() > 0));
         return hasIssued ? new ForDatabaseCommand(NEVER_RECORDED, labelled.command()) : command;
