@@ -18,9 +18,15 @@ import java.util.List;
  * @param next the next value; null if it is unknown, or if the sequence cycles or has counters
  * @param end the limit towards which the sequence moves
  * @param untouched whether the sequence is known to be at its start, and to have issued nothing
+ * @param exact false if the next value may lie less than an increment before {@code next}
  */
 public record SequencePosition(
-        @Nullable BigInteger next, long start, long increment, long end, boolean untouched) {
+        @Nullable BigInteger next,
+        long start,
+        long increment,
+        long end,
+        boolean untouched,
+        boolean exact) {
     /** Stands for the answer to a query that has failed. */
     public static final SequencePosition UNKNOWN = new SequencePosition(null, 0, 0, 0, false);
 
@@ -31,6 +37,11 @@ public record SequencePosition(
     public static final String QUERY =
             "SELECT increment, start_value, min_value, max_value, last_value, numbers_left, cycle,"
                     + " counters, new_counters_skip, status FROM nextval.sequences WHERE \"schema\" = ? AND name = ?";
+
+    public SequencePosition(
+            @Nullable BigInteger next, long start, long increment, long end, boolean untouched) {
+        this(next, start, increment, end, untouched, true);
+    }
 
     /** Runs a statement of {@link #QUERY}; returns null if the sequence is missing. */
     public static @Nullable SequencePosition read(
@@ -85,7 +96,12 @@ public record SequencePosition(
         BigInteger next = called ? number(row, 4).add(step) : untouched ? start : atMost;
         boolean cycles = Boolean.TRUE.equals(row.get(6));
         return new SequencePosition(
-                cycles ? null : next, start.longValue(), increment, end.longValue(), untouched);
+                cycles ? null : next,
+                start.longValue(),
+                increment,
+                end.longValue(),
+                untouched,
+                called || untouched);
     }
 
     private static BigInteger number(List<? extends @Nullable Object> row, int column) {

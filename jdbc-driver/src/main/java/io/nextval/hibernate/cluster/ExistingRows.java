@@ -10,6 +10,7 @@ import io.nextval.hibernate.mapping.MappedAttribute;
 import io.nextval.routing.database.Savepoints;
 
 import org.hibernate.dialect.H2Dialect;
+import org.hibernate.dialect.SQLServerDialect;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.engine.spi.SharedSessionContractImplementor;
 import org.jspecify.annotations.Nullable;
@@ -89,8 +90,19 @@ public final class ExistingRows {
         if (position.end() != Long.MAX_VALUE && position.end() != Long.MIN_VALUE) {
             conditions.add("%1$s " + (step > 0 ? "<= " : ">= ") + position.end());
         }
-        if (Math.abs(step) > 1 && step == attribute.definition().incrementBy()) {
-            conditions.add("mod(%1$s - (" + position.next() + "), " + Math.abs(step) + ") = 0");
+        BigInteger next = position.next();
+        long size = Math.abs(step);
+        if (size > 1
+                && step == attribute.definition().incrementBy()
+                && next != null
+                && position.exact()) {
+            long rest = next.mod(BigInteger.valueOf(size)).longValue();
+            String remainder =
+                    factory.getJdbcServices().getDialect() instanceof SQLServerDialect
+                            ? "%1$s %% " + size
+                            : "mod(%1$s, " + size + ")";
+            conditions.add("%1$s " + (step > 0 ? ">= " : "<= ") + next);
+            conditions.add(remainder + " in (" + rest + ", " + (rest - size) + ")");
         }
         return extreme(attribute, step > 0, conditions);
     }

@@ -1,5 +1,6 @@
 package io.nextval.routing.database;
 
+import io.nextval.client.sequences.SequencePosition;
 import io.nextval.routing.text.NamedSequence;
 import io.nextval.routing.text.Vendor;
 import io.nextval.rules.SqlQuotes;
@@ -74,9 +75,13 @@ public record LocalSequence(BigInteger first, BigInteger last) {
     }
 
     /**
-     * Whether it stands at the limit of an integer type, as a cut-over leaves one without a cap.
+     * Whether it stands where a cut-over without a cap leaves it: at the limit of an integer type,
+     * or at the limit that it shares with a global sequence that has left its start.
      */
-    public boolean isAtTheLimitOfItsType() {
+    public boolean isDisabledFor(SequencePosition global) {
+        if (!global.untouched() && last.equals(BigInteger.valueOf(global.end()))) {
+            return true;
+        }
         BigInteger magnitude = last.signum() < 0 ? last.not() : last;
         return Set.of(15, 31, 63).contains(last.bitLength())
                 && magnitude.bitCount() == last.bitLength();

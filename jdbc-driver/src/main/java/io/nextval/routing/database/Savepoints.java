@@ -5,12 +5,15 @@ import org.jspecify.annotations.Nullable;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.Set;
 
 /**
  * Keeps the driver's queries from aborting the application's transaction in PostgreSQL. It sends
  * SQL, because drivers and pools refuse JDBC's rollback to a savepoint within a JTA transaction.
  */
 public final class Savepoints {
+    private static final Set<String> PRODUCTS = Set.of("PostgreSQL", "EnterpriseDB");
+
     public interface Query<T> {
         @Nullable T run() throws SQLException;
     }
@@ -20,7 +23,7 @@ public final class Savepoints {
     /** Runs the query, and rolls back to the state before it, which also releases its locks. */
     public static <T> @Nullable T around(Connection database, Query<T> query) throws SQLException {
         if (database.getAutoCommit()
-                || !"PostgreSQL".equals(database.getMetaData().getDatabaseProductName())) {
+                || !PRODUCTS.contains(database.getMetaData().getDatabaseProductName())) {
             return query.run();
         }
         try (Statement statement = database.createStatement()) {

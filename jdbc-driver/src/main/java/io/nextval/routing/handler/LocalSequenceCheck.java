@@ -66,7 +66,7 @@ final class LocalSequenceCheck {
         LocalSequence local = read(created.name());
         if (local != null) {
             SequencePosition existing = connection.cluster().position(created.name().global(), by);
-            if (existing == null || !local.isAtTheLimitOfItsType()) {
+            if (existing == null || !local.isDisabledFor(existing)) {
                 compare(created.name(), local, existing == null ? created.position() : existing);
             }
         }
@@ -76,7 +76,7 @@ final class LocalSequenceCheck {
         LocalSequence local = drawn.contains(new Use(scope, name)) ? null : read(name);
         SequencePosition global =
                 local == null ? null : connection.cluster().position(name.global(), by);
-        if (local != null && global != null && !local.isAtTheLimitOfItsType()) {
+        if (local != null && global != null && !local.isDisabledFor(global)) {
             compare(name, local, global);
         }
     }

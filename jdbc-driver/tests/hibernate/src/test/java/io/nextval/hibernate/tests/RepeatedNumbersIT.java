@@ -247,6 +247,9 @@ final class RepeatedNumbersIT {
         start(Odd.class, VALIDATE);
         ids.sql("INSERT INTO Annotated VALUES (11)");
         assertRefused(() -> start(Odd.class, VALIDATE), "up to 11");
+        ids.sql("DELETE FROM Annotated WHERE id = 11");
+        ids.cluster().execute("ALTER SEQUENCE local_seq RESTART WITH 50");
+        assertRefused(() -> start(Odd.class, VALIDATE), "up to 100");
     }
 
     @Test

@@ -114,6 +114,8 @@ final class UsedLocalSequencesIT {
                     START 1 | SELECT setval('s', 500) | START 1 | SELECT setval('s', 500, false) | true
                     AS integer | SELECT setval('s', 2147483647) | START 1 | SELECT 1 | false
                     INCREMENT -1 | SELECT setval('s', -9223372036854775808) | INCREMENT -1 | SELECT 1 | false
+                    MAXVALUE 999 | SELECT setval('s', 999) | MAXVALUE 999 | SELECT setval('s', 501, false) | false
+                    MAXVALUE 999 | SELECT setval('s', 999) | MAXVALUE 999 | SELECT 1 | true
                     INCREMENT 50 | SELECT setval('s', 501) | INCREMENT 50 | ALTER SEQUENCE s RESTART 551 | false
                     INCREMENT 50 | SELECT setval('s', 501) | INCREMENT 50 START 501 | SELECT 1 | true
                     MAXVALUE 998 | SELECT setval('s', 998) | START 1000 | SELECT 1 | false
