@@ -149,7 +149,7 @@ final class MonitorIT {
                 }
             }
             assertThat(command("dump", "-o", dump, url(node, "watcher"))).isEqualTo(1);
-            assertThat(command("dump", "-o", dump, url(node, "anybody"))).isZero();
+            assertThat(command("dump", "--margin=0", "-o", dump, url(node, "anybody"))).isZero();
         }
 
         // A node writes a snapshot when it stops, and starts from it.

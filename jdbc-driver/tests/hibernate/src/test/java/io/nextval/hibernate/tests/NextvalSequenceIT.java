@@ -33,9 +33,6 @@ import javax.sql.DataSource;
 final class NextvalSequenceIT {
     private static final int ROWS = 120;
 
-    /** The default {@code allocationSize}. */
-    private static final int BLOCK_SIZE = 50;
-
     private Numbers numbers;
     private DataSource database;
     private SessionFactory factory;
