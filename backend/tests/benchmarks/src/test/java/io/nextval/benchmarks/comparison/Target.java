@@ -39,10 +39,11 @@ final class Target implements AutoCloseable {
     record Turn(double rate, double p99Millis) {}
 
     /**
-     * One caller's numbers, each after its counter, its latencies in microseconds, and how many of
-     * its calls ended in the measured time. The latencies include the call that outlasts the turn.
+     * One caller's numbers, each after its counter, its latencies in microseconds, and how many
+     * calls fell into the measured time, where a call at its edge counts in part. The latencies
+     * include the call that outlasts the turn.
      */
-    private record Calls(LongStream numbers, LongStream micros, long inTime) {}
+    private record Calls(LongStream numbers, LongStream micros, double inTime) {}
 
     Target(String name, boolean gapless, Callable<Caller> connect) {
         this.name = name;
@@ -98,7 +99,7 @@ final class Target implements AutoCloseable {
             issued.checkNoGaps();
         }
         return new Turn(
-                finished.stream().mapToLong(Calls::inTime).sum() * 1e9 / (nanos - nanos / 5),
+                finished.stream().mapToDouble(Calls::inTime).sum() * 1e9 / (nanos - nanos / 5),
                 micros.getValueAtPercentile(99) / 1e3);
     }
 
@@ -107,14 +108,15 @@ final class Target implements AutoCloseable {
             throws Exception {
         LongStream.Builder numbers = LongStream.builder();
         LongStream.Builder micros = LongStream.builder();
-        long inTime = 0;
+        double inTime = 0;
         long before = System.nanoTime() - start;
         while (before < nanos) {
             int counter = random.nextInt(counters);
             numbers.add(counter).add(caller.next(counter));
             long after = System.nanoTime() - start;
             if (after >= nanos / 5) {
-                inTime += after < nanos ? 1 : 0;
+                long within = Math.min(after, nanos) - Math.max(before, nanos / 5);
+                inTime += (double) within / Math.max(1, after - before);
                 micros.add((after - before) / 1_000);
             }
             before = after;
