@@ -1,5 +1,6 @@
 package io.nextval.hibernate;
 
+import io.nextval.hibernate.aftercommit.GeneratedKeyColumns;
 import io.nextval.hibernate.cluster.ExistingRows;
 import io.nextval.hibernate.cluster.NextvalCluster;
 import io.nextval.hibernate.cluster.SequencePlaces;
@@ -60,7 +61,8 @@ public final class NextvalMappings implements Integrator {
                             factory.getServiceRegistry()
                                     .requireService(ConfigurationService.class)
                                     .getSettings());
-            metadata.getEntityBindings().forEach(NextvalMappings::protectLaterNumbers);
+            GeneratedKeyColumns generated = new GeneratedKeyColumns(metadata, factory);
+            metadata.getEntityBindings().forEach(entity -> protectLaterNumbers(entity, generated));
             factory.addObserver(new Built(metadata, members));
         }
     }
@@ -77,7 +79,7 @@ public final class NextvalMappings implements Integrator {
      * An object that was read before its row got the number or its key must neither overwrite them,
      * nor fail because of them.
      */
-    private static void protectLaterNumbers(PersistentClass entity) {
+    private static void protectLaterNumbers(PersistentClass entity, GeneratedKeyColumns generated) {
         for (Property each : entity.getProperties()) {
             NextvalSequence annotation =
                     AnnotatedMember.annotation(
@@ -87,10 +89,9 @@ public final class NextvalMappings implements Integrator {
                 if (Version.getVersionString().startsWith("6.")) {
                     each.setUpdateable(false); // as later versions do for every generated attribute
                 }
-                String key = RowOptions.of(annotation).keyColumn();
-                if (key != null) {
-                    new MappedKey(entity, key).protect();
-                }
+                MappedKey key = MappedKey.of(entity, RowOptions.of(annotation));
+                key.protect();
+                generated.add(key, each);
             }
         }
     }

@@ -101,23 +101,23 @@ public @interface NextvalSequence {
      * and settles its number; {@link NextvalDocuments#await} waits for that. After a crash or an
      * outage, any instance of the application completes the work.
      *
-     * <p>Name a {@link #keyColumn()} too. It requires a sequence WITH ACCOUNTS, and an id that is a
-     * String, an integer or a UUID. It excludes {@link #key()} and {@link #settle()}. A {@link
-     * #date()} that is null, is no timestamp and has {@code updatable = false} becomes today's date
-     * in the sequence's time zone. A final document must not be deleted or redated.
+     * <p>It requires a {@link #keyColumn()}, a sequence WITH ACCOUNTS, and an id that is a String,
+     * an integer or a UUID. It excludes {@link #key()} and {@link #settle()}. A {@link #date()}
+     * that is null, is no timestamp and has {@code updatable = false} becomes today's date in the
+     * sequence's time zone. A final document must not be deleted or redated.
      */
     boolean afterCommit() default false;
 
     /**
      * With {@link #afterCommit()}, the column with the UUID that says which document a row is. It
      * can be the id's column, that of another attribute, or one that the entity does not map and a
-     * column default fills. {@code nextval attach} adds such a column, and a trigger that guards
-     * number and key.
+     * column default fills. By default it is {@code nextval_key}, which {@code nextval attach} adds
+     * to a table, and Hibernate to each table that it creates. The start fails if the table lacks
+     * it.
      *
      * <p>A UUID or String attribute that is null at the insert gets a random UUID. No update of the
-     * entity writes the column. Without a key column, the driver infers a row's identity from its
-     * table and its id. To add one to a table that is being numbered, follow
-     * docs/reference/attach.md.
+     * entity writes the column. To add the column to a table that has been numbered without it,
+     * follow docs/reference/attach.md.
      */
     String keyColumn() default "";
 

@@ -5,12 +5,10 @@ import static java.util.Objects.requireNonNull;
 import io.nextval.numbering.Document;
 import io.nextval.numbering.Log;
 import io.nextval.numbering.SequenceName;
-import io.nextval.numbering.inferred.InferredKeys;
 import io.nextval.numbering.ledger.UrlConnector;
 import io.nextval.numbering.numberer.Numberer;
 import io.nextval.numbering.sql.SqlTable;
 import io.nextval.numbering.sql.columns.TableDescription;
-import io.nextval.numbering.sql.columns.TableDescription.Naming;
 import io.nextval.numbering.sql.database.Connections;
 import io.nextval.numbering.sql.database.JdbcColumns;
 import io.nextval.numbering.workers.Workers;
@@ -33,7 +31,7 @@ import javax.sql.DataSource;
  *
  * <pre>{@code
  * DocumentNumberer invoices = DocumentNumberer.of(dataSource, "invoice", "id", "code")
- *         .keyColumn("nextval_key").series("tenant").date("issued_on")
+ *         .series("tenant").date("issued_on")
  *         .when("finalized_at IS NOT NULL").start(clusterUrl, "invoices");
  * // after each commit:
  * Optional<Numbered> invoice = invoices.await(id, Duration.ofSeconds(2));
@@ -89,7 +87,6 @@ public final class DocumentNumberer implements AutoCloseable {
         this.numberer =
                 workers.number(
                         rows,
-                        InferredKeys.of(rows, workers.accounts()),
                         listener == null ? null : row -> listener.numbered(numbered(row)),
                         interval);
     }
@@ -163,7 +160,7 @@ public final class DocumentNumberer implements AutoCloseable {
         private final String id;
         private final String number;
         private final Properties login = new Properties();
-        private @Nullable String key;
+        private String key = TableDescription.DEFAULT_KEY;
         private @Nullable String placeholder;
         private @Nullable String series;
         private @Nullable String date;
@@ -173,7 +170,6 @@ public final class DocumentNumberer implements AutoCloseable {
         private String when = "1 = 1";
         private @Nullable String orderBy;
         private @Nullable String touch;
-        private @Nullable String database;
         private Duration interval = Duration.ofMinutes(1);
         private @Nullable Listener listener;
 
@@ -186,8 +182,8 @@ public final class DocumentNumberer implements AutoCloseable {
 
         /**
          * The column with the UUID that each row gets when it is inserted, and that says which
-         * document it is. It may be the id. Without it, the numbering infers that from the table
-         * and the id, and must hold a row whenever that is in doubt.
+         * document it is. It may be the id. By default it is {@code nextval_key}, which {@code
+         * nextval attach} adds.
          */
         public Builder keyColumn(String column) {
             key = requireNonNull(column, "column");
@@ -277,21 +273,6 @@ public final class DocumentNumberer implements AutoCloseable {
         }
 
         /**
-         * The database's name in idempotency keys: the same in all instances, and another for each
-         * database that shares the sequence. Only a copy of a database needs one, if it is used
-         * beside its original. By default, the numbered rows show the name.
-         */
-        public Builder databaseName(String name) {
-            if (!Naming.isDatabaseName(name)) {
-                throw new IllegalArgumentException(
-                        "the database's name must be 1 to 63 letters, digits, dots, hyphens or underscores, but is "
-                                + name);
-            }
-            database = name;
-            return this;
-        }
-
-        /**
          * How often to search for rows and open numbers that no instance has completed. By default,
          * each minute.
          */
@@ -356,7 +337,7 @@ public final class DocumentNumberer implements AutoCloseable {
                                     when,
                                     orderBy,
                                     touch)
-                            .describe(connections, SequenceName.of("", sequence, table), database);
+                            .describe(connections, SequenceName.of("", sequence, table));
             return new DocumentNumberer(
                     new UrlConnector(new NextvalDriver(), url, (Properties) login.clone()),
                     new SqlTable(connections, description, description.shape()::createStatement),

@@ -7,11 +7,10 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.function.BooleanSupplier;
 
 /**
  * One physical table whose rows get their numbers after they have committed. Thread-safe. Each
- * method returns its connection before it ends, and takes at most 257 ids or changes.
+ * method returns its connection before it ends, and takes at most 256 ids or changes.
  */
 public interface DocumentTable {
     /** Where the date of a draw comes from. */
@@ -35,7 +34,7 @@ public interface DocumentTable {
     }
 
     /** The columns of the table. */
-    record Shape(boolean hasKey, boolean storesText, boolean hasSeries, Dates dates) {
+    record Shape(boolean storesText, boolean hasSeries, Dates dates) {
         /**
          * Returns a statement for a suitable sequence. Its format, period and time zone are
          * examples.
@@ -120,12 +119,11 @@ public interface DocumentTable {
      * Commits the changes durably in one transaction. It leaves out a row that differs from {@link
      * Change#before}, or that another transaction has locked.
      *
-     * @param isInTime is asked once a connection is there; if it denies, nothing is stored
      * @return the numbers that the changed rows have now, by id
      * @throws RowRefusal if the database refuses one of the rows; it has then stored nothing
      * @throws SQLException for any other error; the changes may have been committed
      */
-    Map<Object, String> store(List<Change> changes, BooleanSupplier isInTime) throws SQLException;
+    Map<Object, String> store(List<Change> changes) throws SQLException;
 
     /** One line of SQL with which an operator makes this change. */
     String updateStatement(Document numbered);

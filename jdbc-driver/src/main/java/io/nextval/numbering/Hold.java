@@ -7,6 +7,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param reason names the remedies too
  * @param earlier the row with the number that it may have had; null if it must not get that
- * @param release the key that gives the row a new number; null if no key would
+ * @param endsWithNewKey whether a new key in the row would give it a new number
  */
-public record Hold(String reason, @Nullable Document earlier, @Nullable RowKey release) {}
+public record Hold(String reason, @Nullable Document earlier, boolean endsWithNewKey) {}

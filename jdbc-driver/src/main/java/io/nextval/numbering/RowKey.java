@@ -4,14 +4,13 @@ import io.nextval.rules.Attempts;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.Locale;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The idempotency key of a row. That of a row with a key column is {@code row@key:UUID}. Any other
- * has an inferred name, as in {@code invoice.code@shop:42 [attempt 2]}.
+ * The idempotency key of a row. That of a row with a key column is {@code row@key:UUID}. Releases
+ * up to 0.8.0 gave any other row an inferred key, such as {@code invoice.code@shop:42 [attempt 2]}.
  *
  * @param name {@link #KEYED}, or the table's name among all that share the sequence: {@code
  *     table.column@database}, perhaps with {@code /tenant} and {@code ~generation}
@@ -22,11 +21,8 @@ public record RowKey(String name, String id, int attempt) {
     /** The name in the keys of all rows that have a key column. An inferred name contains a dot. */
     public static final String KEYED = "row@key";
 
-    private static final int MARKS = 1_000_000;
-
     private static final Pattern DATABASE =
             Pattern.compile("@[\\w.-]{1,63}+(?:/[0-9a-f]{12})?(?:~[0-9]{6,9})?:");
-    private static final Pattern GENERATION = Pattern.compile("~([0-9]{6,9})\\z");
     private static final Pattern UUID_TEXT =
             Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 
@@ -39,6 +35,11 @@ public record RowKey(String name, String id, int attempt) {
     public static @Nullable UUID uuidOf(String key) {
         RowKey parsed = key.startsWith(KEYED + ':') ? parse(key) : null;
         return parsed != null && isUuid(parsed.id) ? UUID.fromString(parsed.id) : null;
+    }
+
+    /** Returns null unless the key is an inferred one. */
+    public static @Nullable RowKey inferred(String key) {
+        return key.startsWith(KEYED + ':') ? null : parse(key);
     }
 
     /** Returns null for a key that the numbering has not made. */
@@ -63,55 +64,12 @@ public record RowKey(String name, String id, int attempt) {
                 || (id instanceof String text && UUID_TEXT.matcher(text).matches());
     }
 
-    /** A doubled bracket keeps an id from reading as the mark of a later attempt. */
-    public String text() {
-        return Attempts.key(name + ':' + id.replace("[", "[["), attempt);
-    }
-
     public RowKey next() {
         return new RowKey(name, id, attempt + 1);
     }
 
-    /**
-     * The later key with which an operator gives the row a new number. Its attempt ends with a mark
-     * of the table's place, so that a copy with the same row does not take that number too.
-     */
-    public RowKey release(String place) {
-        return new RowKey(name, id, (attempt / MARKS + 1) * MARKS + mark(place));
-    }
-
-    public boolean isRelease() {
-        return attempt >= MARKS;
-    }
-
-    public boolean isReleaseAt(String place) {
-        return isRelease() && attempt % MARKS == mark(place);
-    }
-
-    private static int mark(String place) {
-        return Math.floorMod(place.hashCode(), MARKS);
-    }
-
-    public boolean isOfSameRow(RowKey other) {
-        return name.equals(other.name) && id.equals(other.id);
-    }
-
-    /** The name of a table that was emptied this many times. The texts sort by generation. */
-    public static String withGeneration(String name, int generation) {
-        return generation == 0 ? name : String.format(Locale.ROOT, "%s~%06d", name, generation);
-    }
-
-    public static int generation(String name) {
-        Matcher suffix = GENERATION.matcher(name);
-        return suffix.find() ? Integer.parseInt(suffix.group(1)) : 0;
-    }
-
-    public static String withoutGeneration(String name) {
-        return GENERATION.matcher(name).replaceFirst("");
-    }
-
-    /** The database's part of a name. */
-    public static String database(String name) {
-        return name.substring(name.lastIndexOf('@') + 1).replaceFirst("[/~].*", "");
+    /** A doubled bracket keeps an id from reading as the mark of a later attempt. */
+    public String text() {
+        return Attempts.key(name + ':' + id.replace("[", "[["), attempt);
     }
 }

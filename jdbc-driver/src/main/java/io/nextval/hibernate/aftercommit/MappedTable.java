@@ -19,7 +19,6 @@ import io.nextval.numbering.DocumentTable.Dates;
 import io.nextval.numbering.DocumentTable.Shape;
 import io.nextval.numbering.sql.SqlTable;
 import io.nextval.numbering.sql.columns.TableDescription;
-import io.nextval.numbering.sql.columns.TableDescription.Naming;
 
 import org.hibernate.annotations.CreationTimestamp;
 import org.hibernate.boot.Metadata;
@@ -58,15 +57,11 @@ public final class MappedTable {
     private final TableDescription description;
     private final @Nullable Finality inJava;
 
-    /**
-     * @param database the name that the user has configured; null if there is none
-     */
     MappedTable(
             MappedAttribute attribute,
             Table table,
             Metadata metadata,
-            SessionFactoryImplementor factory,
-            @Nullable String database) {
+            SessionFactoryImplementor factory) {
         this.attribute = attribute;
         this.factory = factory;
         this.persister = attribute.persister(factory);
@@ -91,7 +86,7 @@ public final class MappedTable {
                                                         .equals(sql.name(entity.getRootTable())));
         String tenant = attribute.tenantAttribute();
         String scope = definition.rows().scope();
-        MappedKey key = MappedKey.of(attribute);
+
         MappedTouch touch = MappedTouch.of(attribute);
         Object placeholder = attribute.placeholder();
         Class<?> idClass = persister.getIdentifierType().getReturnedClass();
@@ -106,7 +101,7 @@ public final class MappedTable {
                                 id -> id,
                                 id -> id),
                         text -> KeyForm.value(idClass, text),
-                        key == null ? null : key.sql(table, sql.dialect()),
+                        MappedKey.of(attribute).sql(table, sql.dialect()),
                         number(),
                         placeholder == null
                                 ? null
@@ -122,7 +117,6 @@ public final class MappedTable {
                                         value -> value),
                         touch == null ? null : touch.describe(table, factory),
                         new Shape(
-                                key != null,
                                 attribute.type() == IdType.STRING,
                                 !definition.series().isEmpty(),
                                 definition.date().isEmpty()
@@ -135,11 +129,7 @@ public final class MappedTable {
                         requireNonNullElse(when, TableDescription.ALL),
                         all(sharesTable ? null : restriction, notSoftDeleted()),
                         age(),
-                        new Naming(
-                                inKeys(table),
-                                inKeys(requireNonNull(attribute.property()).getValue().getTable()),
-                                database,
-                                null),
+                        null,
                         List.of());
         if (touch != null) {
             touch.check(description, factory);
@@ -336,15 +326,6 @@ public final class MappedTable {
                                 .map(sql::of),
                         Stream.of(sql.id()))
                 .collect(Collectors.joining(", "));
-    }
-
-    /** An entity that has only some rows of its table is a table of its own. */
-    private String inKeys(Table table) {
-        boolean hasPart = entity instanceof SingleTableSubclass || entity.getWhere() != null;
-        return sql.name(table)
-                + '.'
-                + sql.column(attribute.name())
-                + (hasPart ? '.' + entity.getJpaEntityName() : "");
     }
 
     private static String all(@Nullable String... conditions) {

@@ -9,7 +9,6 @@ import io.nextval.hibernate.mapping.MappedAttribute;
 import io.nextval.jdbc.DocumentNumberer;
 import io.nextval.numbering.Document;
 import io.nextval.numbering.SqlStates;
-import io.nextval.numbering.inferred.InferredKeys;
 import io.nextval.numbering.numberer.Numberer;
 import io.nextval.numbering.sql.SqlTable;
 import io.nextval.numbering.sql.TablePlaces;
@@ -84,13 +83,7 @@ public final class NumberedTables {
                             name,
                             tables.computeIfAbsent(
                                     table,
-                                    first ->
-                                            new MappedTable(
-                                                    each,
-                                                    table,
-                                                    metadata,
-                                                    factory,
-                                                    cluster.settings().database())));
+                                    first -> new MappedTable(each, table, metadata, factory)));
                 }
             }
             if (each.definition().hasListener()) {
@@ -248,12 +241,7 @@ public final class NumberedTables {
 
         private void lead() {
             leader = this;
-            use(
-                    workers.number(
-                            table,
-                            InferredKeys.of(table, workers.accounts()),
-                            listeners.get(mapped.attribute()),
-                            interval));
+            use(workers.number(table, listeners.get(mapped.attribute()), interval));
         }
 
         private void use(Numberer next) {

@@ -1,7 +1,6 @@
 package io.nextval.hibernate.cluster;
 
 import io.nextval.numbering.ledger.UrlConnector;
-import io.nextval.numbering.sql.columns.TableDescription.Naming;
 
 import org.jspecify.annotations.Nullable;
 
@@ -21,15 +20,13 @@ public record ClusterSettings(
         @Nullable String password,
         SchemaAction schemaAction,
         int settleSeconds,
-        boolean settlesInBackground,
-        @Nullable String database) {
+        boolean settlesInBackground) {
     static final String URL = "nextval.url";
     static final String USER = "nextval.user";
     static final String PASSWORD = "nextval.password";
     static final String DATA_SOURCE = "nextval.datasource";
     static final String SETTLE_INTERVAL = "nextval.settleInterval";
     static final String SETTLE_IN_BACKGROUND = "nextval.settleInBackground";
-    static final String DATABASE = "nextval.database";
 
     /** A wrapping URL has these with the same prefix, so they are easily put in the wrong place. */
     private static final List<String> OF_THE_URL =
@@ -78,8 +75,7 @@ public record ClusterSettings(
                     password,
                     action,
                     settleSeconds(settings),
-                    inBackground(settings),
-                    database(settings));
+                    inBackground(settings));
         }
         if (!(source instanceof DataSource dataSource)) {
             throw ClusterErrors.setting(
@@ -113,8 +109,7 @@ public record ClusterSettings(
                 null,
                 action,
                 settleSeconds(settings),
-                inBackground(settings),
-                database(settings));
+                inBackground(settings));
     }
 
     private static int settleSeconds(Map<String, Object> settings) {
@@ -135,16 +130,6 @@ public record ClusterSettings(
                     SETTLE_IN_BACKGROUND + " must be true or false, but is " + value);
         }
         return Boolean.parseBoolean(value);
-    }
-
-    private static @Nullable String database(Map<String, Object> settings) {
-        String name = text(settings.get(DATABASE));
-        if (name != null && !Naming.isDatabaseName(name)) {
-            throw ClusterErrors.setting(
-                    DATABASE
-                            + " must be a name of 1 to 63 letters, digits, dots, hyphens or underscores");
-        }
-        return name;
     }
 
     void putLogin(Properties properties) {

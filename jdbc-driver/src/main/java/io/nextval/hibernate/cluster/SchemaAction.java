@@ -17,7 +17,7 @@ public enum SchemaAction {
                     "javax.persistence.schema-generation.database.action",
                     "hibernate.hbm2ddl.auto");
 
-    static SchemaAction of(Map<String, Object> settings) {
+    public static SchemaAction of(Map<String, Object> settings) {
         return switch (text(settings)) {
             case "create", "create-only", "create-drop", "drop-and-create", "update" -> CREATE;
             case "validate" -> VALIDATE;

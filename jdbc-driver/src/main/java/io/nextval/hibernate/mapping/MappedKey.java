@@ -1,8 +1,10 @@
 package io.nextval.hibernate.mapping;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
 import io.nextval.numbering.sql.columns.KeyType;
+import io.nextval.numbering.sql.columns.TableDescription;
 
 import org.hibernate.HibernateException;
 import org.hibernate.MappingException;
@@ -28,7 +30,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * The column that {@code NextvalSequence.keyColumn} names, which the entity may map or not.
+ * The key column of an attribute with {@code afterCommit}, which the entity may map or not.
  * Immutable.
  */
 public record MappedKey(PersistentClass entity, String name) {
@@ -52,10 +54,14 @@ public record MappedKey(PersistentClass entity, String name) {
         }
     }
 
-    /** Null if the annotation names no key. Requires {@link MappedAttribute#isTopLevel}. */
-    public static @Nullable MappedKey of(MappedAttribute attribute) {
-        String name = attribute.definition().rows().keyColumn();
-        return name == null ? null : new MappedKey(requireNonNull(attribute.entity()), name);
+    /** Requires {@link MappedAttribute#isTopLevel}. */
+    public static MappedKey of(MappedAttribute attribute) {
+        return of(requireNonNull(attribute.entity()), attribute.definition().rows());
+    }
+
+    public static MappedKey of(PersistentClass entity, RowOptions rows) {
+        return new MappedKey(
+                entity, requireNonNullElse(rows.keyColumn(), TableDescription.DEFAULT_KEY));
     }
 
     /** The column in SQL, with the quotes that the mapping has. */
@@ -65,6 +71,11 @@ public record MappedKey(PersistentClass entity, String name) {
                 .findFirst()
                 .orElseGet(() -> new Column(name))
                 .getQuotedName(dialect);
+    }
+
+    /** Whether the mapping has the column in this table. */
+    public boolean isIn(Table table) {
+        return table.getColumns().stream().anyMatch(this::isKey);
     }
 
     private boolean isKey(Object selectable) {
@@ -114,10 +125,7 @@ public record MappedKey(PersistentClass entity, String name) {
     boolean isMisplaced(Table ofNumber) {
         return attributes().stream()
                 .map(Property::getValue)
-                .anyMatch(
-                        value ->
-                                value instanceof Component
-                                        || ofNumber.getColumns().stream().noneMatch(this::isKey));
+                .anyMatch(value -> value instanceof Component || !isIn(ofNumber));
     }
 
     /**
@@ -159,11 +167,10 @@ public record MappedKey(PersistentClass entity, String name) {
                         : "the key column %s of %s cannot hold a UUID; name a column of that type, a text or 16 bytes"
                                 .formatted(column, table);
             } catch (SQLException e) {
-                if (!String.valueOf(e.getSQLState()).matches("42...|S0...")) {
+                if (!KeyType.MISSING.equals(e.getSQLState())) {
                     throw e;
                 }
-                return "the table %s has no column %s that can be read (%s). keyColumn names a column, and not an attribute. Add it with nextval attach, or map it as a UUID attribute if Hibernate generates the schema"
-                        .formatted(table, column, e.getMessage());
+                return e.getMessage() + ". keyColumn names a column, and not an attribute";
             }
         } finally {
             if (!connection.getAutoCommit()) {

@@ -104,7 +104,7 @@ public final class MappingRules {
         refuseIf(
                 definition.settle() || !definition.key().isEmpty(),
                 attribute,
-                "afterCommit takes the key from the row, and always settles; remove key and settle, and name a column with a UUID in keyColumn");
+                "afterCommit takes the key from the row, and always settles; remove key and settle");
         refuseIf(
                 placeholder == null
                         && (definition.isPrimitive() || !property.getValue().isNullable()),
@@ -151,15 +151,13 @@ public final class MappingRules {
     private static void checkKeyColumn(
             MappedAttribute attribute, SessionFactoryImplementor factory) {
         MappedKey key = MappedKey.of(attribute);
-        if (key != null) {
-            refuseIf(
-                    attribute.tables().stream().anyMatch(key::isMisplaced),
-                    attribute,
-                    "the key column "
-                            + key.name()
-                            + " is mapped in an embeddable, or in another table than the number; move that attribute into the entity that has the number");
-            key.check(attribute, factory);
-        }
+        refuseIf(
+                attribute.tables().stream().anyMatch(key::isMisplaced),
+                attribute,
+                "the key column "
+                        + key.name()
+                        + " is mapped in an embeddable, or in another table than the number; move that attribute into the entity that has the number");
+        key.check(attribute, factory);
     }
 
     private static void checkKey(

@@ -202,24 +202,33 @@ public final class AccountCalls {
 
     /** The series that have open numbers. */
     public List<String> openSeries(SequenceName sequence) throws SQLException {
-        return openCounters(required(sequence)).stream().map(row -> row.get(0)).distinct().toList();
+        return counters(required(sequence), OPEN).stream()
+                .map(row -> row.get(0))
+                .distinct()
+                .toList();
     }
 
-    private List<List<String>> openCounters(SequenceName sequence) throws SQLException {
+    private List<List<String>> counters(SequenceName sequence, String condition)
+            throws SQLException {
         return query(
-                "SELECT DISTINCT series, period_start" + OF_SEQUENCE + OPEN,
+                "SELECT DISTINCT series, period_start" + OF_SEQUENCE + condition,
                 List.of(sequence.schema(), sequence.name()),
                 READ_SECONDS);
     }
 
     /** Reads all open numbers of a sequence, which must have its schema. */
     public void open(SequenceName sequence, Pages pages) throws SQLException {
-        List<Account> page = select(sequence, "", "", OPEN + " LIMIT " + PAGE_ROWS);
+        read(sequence, OPEN, pages);
+    }
+
+    /** Reads all accounts that fulfil a condition, which begins with AND. */
+    public void read(SequenceName sequence, String condition, Pages pages) throws SQLException {
+        List<Account> page = select(sequence, "", "", condition + " LIMIT " + PAGE_ROWS);
         if (page.size() < PAGE_ROWS) {
             pages.accept(page);
             return;
         }
-        for (List<String> counter : openCounters(sequence)) {
+        for (List<String> counter : counters(sequence, condition)) {
             long from = Long.MIN_VALUE;
             do {
                 page =
@@ -227,7 +236,7 @@ public final class AccountCalls {
                                 sequence,
                                 counter.get(0),
                                 counter.get(1),
-                                OPEN + " AND number >= ? ORDER BY number LIMIT " + PAGE_ROWS,
+                                condition + " AND number >= ? ORDER BY number LIMIT " + PAGE_ROWS,
                                 from);
                 pages.accept(page);
                 from =
@@ -270,7 +279,7 @@ public final class AccountCalls {
                 dates.add(LocalDate.parse(account.date()));
             }
         }
-        for (Range range : new RangeCalls(this).ofSeries(sequence, series, null)) {
+        for (Range range : new RangeCalls(this).ofSeries(sequence, series)) {
             if (range.indexOf(number) >= 0 && range.dates() != null) {
                 dates.add(range.dates().last());
             }
@@ -296,18 +305,6 @@ public final class AccountCalls {
         Stream.of(series, periodStart).filter(text -> !text.isEmpty()).forEach(values::add);
         values.addAll(List.of(more));
         return accounts(sequence, sql, values);
-    }
-
-    /** Selects by a condition among the accounts that another condition and its LIMIT leave. */
-    public List<Account> selectAmong(
-            SequenceName sequence, String among, String condition, Object... more)
-            throws SQLException {
-        List<Object> values = new ArrayList<>(List.of(sequence.schema(), sequence.name()));
-        values.addAll(List.of(more));
-        return accounts(
-                sequence,
-                SELECT + " FROM (SELECT *" + OF_SEQUENCE + among + ") n WHERE " + condition,
-                values);
     }
 
     private List<Account> accounts(SequenceName sequence, String sql, List<Object> values)

@@ -9,23 +9,16 @@ import io.nextval.numbering.ledger.KeyedDraws.Drawn;
 import org.jspecify.annotations.Nullable;
 
 import java.sql.SQLException;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.LocalDate;
 import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 /** The {@link Ledger} of a cluster, through SQL. Thread-safe. */
 public final class ClusterLedger implements Ledger {
     private static final int DRAW_SECONDS = 10;
-
-    private static final Pattern LATER_FORMAT = Pattern.compile("FORMAT '((?:[^']|'')*+)' FROM");
 
     private final AccountCalls accounts;
 
@@ -47,38 +40,11 @@ public final class ClusterLedger implements Ledger {
         return new Sequence(
                 found,
                 options.getOrDefault("dates_in_order", "").startsWith("t"),
-                options.containsKey("protected"), // both came with release 0.4.0
-                formats(options),
-                summaries(options.get(SummaryAge.COLUMN)),
                 options.getOrDefault("time_zone", "").isEmpty()
                         ? null
                         : ZoneId.of(options.get("time_zone")),
                 Long.parseLong(options.getOrDefault("min_value", "1")) <= 0
                         && Long.parseLong(options.getOrDefault("max_value", "1")) >= 0);
-    }
-
-    private static List<String> formats(Map<String, String> options) {
-        List<String> formats = new ArrayList<>(List.of(options.getOrDefault("format", "")));
-        LATER_FORMAT
-                .matcher(options.getOrDefault("format_changes", ""))
-                .results()
-                .forEach(change -> formats.add(change.group(1).replace("''", "'")));
-        formats.removeIf(String::isEmpty);
-        return formats;
-    }
-
-    /** The age may have been shorter before. One day is for the time zones. */
-    private static @Nullable Summaries summaries(@Nullable String summarizeAfter) {
-        if (summarizeAfter == null) {
-            return null;
-        }
-        SummaryAge age = SummaryAge.parse(summarizeAfter);
-        long seconds =
-                Math.min(
-                        age == null ? Long.MAX_VALUE : age.seconds(),
-                        SummaryAge.KEEP_KEYS.toSeconds());
-        Instant recent = Instant.now().minusSeconds(seconds).plus(Duration.ofDays(1));
-        return new Summaries(LocalDate.ofInstant(recent, ZoneOffset.UTC));
     }
 
     @Override
@@ -94,8 +60,8 @@ public final class ClusterLedger implements Ledger {
     }
 
     @Override
-    public long end(List<NumberRef> numbers, @Nullable String reason) throws SQLException {
-        return accounts.end(numbers, reason);
+    public long settle(List<NumberRef> numbers) throws SQLException {
+        return accounts.end(numbers, null);
     }
 
     @Override

@@ -8,7 +8,6 @@ import io.nextval.numbering.ledger.KeyedDraws.Drawn;
 import org.jspecify.annotations.Nullable;
 
 import java.sql.SQLException;
-import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.Collection;
 import java.util.List;
@@ -22,27 +21,11 @@ public interface Ledger {
     /**
      * A sequence with accounts.
      *
-     * @param reportsNewKeys false for nodes before 0.4.0, whose draws never say that a key is new
-     * @param formats its first FORMAT and the later ones
-     * @param summaries null for nodes before 0.5.0, which have none
      * @param zone null if it has no TIME ZONE
      * @param reachesZero whether 0 is among its numbers
      */
     record Sequence(
-            SequenceName name,
-            boolean datesInOrder,
-            boolean reportsNewKeys,
-            List<String> formats,
-            @Nullable Summaries summaries,
-            @Nullable ZoneId zone,
-            boolean reachesZero) {}
-
-    /**
-     * Says that a sequence may have summaries, which outlast its SUMMARIZE AFTER.
-     *
-     * @param recentAfter a document of a later date is too young to be summarized
-     */
-    record Summaries(LocalDate recentAfter) {}
+            SequenceName name, boolean datesInOrder, @Nullable ZoneId zone, boolean reachesZero) {}
 
     /** Null if the sequence does not exist, keeps no accounts, or is not readable. */
     @Nullable Sequence describe(SequenceName name) throws SQLException;
@@ -54,8 +37,8 @@ public interface Ledger {
     List<Drawn> draw(SequenceName sequence, boolean asText, List<Call> calls, boolean inOrder)
             throws SQLException;
 
-    /** See {@link AccountCalls#end}. */
-    long end(List<NumberRef> numbers, @Nullable String reason) throws SQLException;
+    /** Settles numbers, and returns how many were open. */
+    long settle(List<NumberRef> numbers) throws SQLException;
 
     /** Reads all open numbers. */
     void open(SequenceName sequence, AccountCalls.Pages pages) throws SQLException;

@@ -1,6 +1,5 @@
 package io.nextval.numbering.ledger;
 
-import io.nextval.numbering.SequenceName;
 
 import org.jspecify.annotations.Nullable;
 
@@ -8,35 +7,16 @@ import java.time.LocalDate;
 
 /**
  * A row of {@code nextval.numbers} that summarizes consecutive settled numbers, whose keys the
- * cluster no longer knows. An absent text is empty.
+ * cluster no longer knows.
  *
- * @param code the text of the first number; empty if it depends on the date
  * @param dates null if the numbers have none
- * @param keyDigest the sum of the hashes of the numbers with their keys; 0 if they had none
- * @param lastKey the key of the last number, which only some ranges show
- * @param drawnMillis when the first number was drawn
  */
-public record Range(
-        SequenceName sequence,
-        String series,
-        String periodStart,
-        long first,
-        long last,
-        int count,
-        String code,
-        @Nullable Dates dates,
-        long keyDigest,
-        String lastKey,
-        long drawnMillis) {
-    /** The earliest and the latest date, and the sum of the hashes of the numbers with theirs. */
-    public record Dates(LocalDate first, LocalDate last, long digest) {}
+public record Range(long first, long last, int count, @Nullable Dates dates) {
+    /** The earliest and the latest date. */
+    public record Dates(LocalDate first, LocalDate last) {}
 
-    public long step() {
+    private long step() {
         return count == 1 ? 1 : (last - first) / (count - 1);
-    }
-
-    public long number(int index) {
-        return first + index * step();
     }
 
     /** The position of a number in this range; negative if it has no such number. */

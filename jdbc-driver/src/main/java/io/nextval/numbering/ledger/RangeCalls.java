@@ -2,8 +2,6 @@ package io.nextval.numbering.ledger;
 
 import io.nextval.numbering.SequenceName;
 
-import org.jspecify.annotations.Nullable;
-
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -13,8 +11,7 @@ import java.util.List;
 public final class RangeCalls {
     private static final String UNDEFINED_COLUMN = "42703";
     private static final String SELECT =
-            "SELECT series, period_start, number, last_number, \"count\", code, first_date, last_date,"
-                    + " date_digest, key_digest, last_key, extract(epoch FROM drawn_at)"
+            "SELECT number, last_number, \"count\", first_date, last_date"
                     + AccountCalls.OF_SEQUENCE
                     + " AND state = 'summarized'";
 
@@ -24,21 +21,13 @@ public final class RangeCalls {
         this.calls = calls;
     }
 
-    /**
-     * The ranges of a series in the order of their periods and draws, without those that end before
-     * a date.
-     */
-    public List<Range> ofSeries(SequenceName sequence, String series, @Nullable LocalDate from)
-            throws SQLException {
+    /** The ranges of a series in the order of their periods and draws. */
+    public List<Range> ofSeries(SequenceName sequence, String series) throws SQLException {
         StringBuilder condition = new StringBuilder();
         List<Object> values = new ArrayList<>();
         if (!series.isEmpty()) {
             condition.append(" AND series = ?");
             values.add(series);
-        }
-        if (from != null) {
-            condition.append(" AND (last_date IS NULL OR last_date >= ?)");
-            values.add(from.toString());
         }
         condition.append(
                 " ORDER BY period_start, drawn_at, number LIMIT " + AccountCalls.PAGE_ROWS);
@@ -53,13 +42,13 @@ public final class RangeCalls {
     }
 
     /** A node before 0.5.0 lacks the columns, and while a cluster has one, it has no summaries. */
-    public List<Range> select(SequenceName sequence, String condition, List<Object> more)
+    private List<Range> select(SequenceName sequence, String condition, List<Object> more)
             throws SQLException {
         List<Object> values = new ArrayList<>(List.of(sequence.schema(), sequence.name()));
         values.addAll(more);
         try {
             return calls.query(SELECT + condition, values, AccountCalls.READ_SECONDS).stream()
-                    .map(row -> range(sequence, row))
+                    .map(RangeCalls::range)
                     .toList();
         } catch (SQLException e) {
             if (!UNDEFINED_COLUMN.equals(e.getSQLState())) {
@@ -69,43 +58,14 @@ public final class RangeCalls {
         }
     }
 
-    private static Range range(SequenceName sequence, List<String> row) {
+    private static Range range(List<String> row) {
         return new Range(
-                sequence,
-                row.get(0),
-                row.get(1),
-                Long.parseLong(row.get(2)),
-                Long.parseLong(row.get(3)),
-                Integer.parseInt(row.get(4)),
-                row.get(5),
-                row.get(6).isEmpty()
+                Long.parseLong(row.get(0)),
+                Long.parseLong(row.get(1)),
+                Integer.parseInt(row.get(2)),
+                row.get(3).isEmpty()
                         ? null
                         : new Range.Dates(
-                                LocalDate.parse(row.get(6)),
-                                LocalDate.parse(row.get(7)),
-                                digest(row.get(8))),
-                digest(row.get(9)),
-                row.get(10),
-                AccountCalls.millis(row.get(11)));
-    }
-
-    private static long digest(String hex) {
-        return hex.isEmpty() ? 0 : Long.parseUnsignedLong(hex, 16);
-    }
-
-    /** The number of a text; null if it has none. It requires SELECT on the sequence. */
-    public @Nullable Long numberOf(SequenceName sequence, String series, String text)
-            throws SQLException {
-        String number =
-                calls.query(
-                                "SELECT number_of(%s, ?%s)"
-                                        .formatted(
-                                                sequence.literal(),
-                                                series.isEmpty() ? "" : ", series => ?"),
-                                series.isEmpty() ? List.of(text) : List.of(text, series),
-                                AccountCalls.READ_SECONDS)
-                        .get(0)
-                        .get(0);
-        return number.isEmpty() ? null : Long.valueOf(number);
+                                LocalDate.parse(row.get(3)), LocalDate.parse(row.get(4))));
     }
 }

@@ -154,7 +154,7 @@ final class Announcer {
                             .filter(number -> announced.get(number) == reason)
                             .toList();
         }
-        long settled = numbers.isEmpty() ? 0 : ledger.end(numbers, null);
+        long settled = numbers.isEmpty() ? 0 : ledger.settle(numbers);
         synchronized (this) {
             numbers.forEach(announced::remove);
             if (settledMeanwhile != null) {

@@ -251,7 +251,7 @@ public final class Backlog {
     }
 
     /** Gives the row another turn, the later the longer it has waited. */
-    public synchronized void postpone(Object id) {
+    synchronized void postpone(Object id) {
         if (byId.containsKey(id)) {
             turns.postpone(id, retryTime(waitedNanos(id)));
         }
@@ -264,7 +264,7 @@ public final class Backlog {
         }
     }
 
-    public synchronized long waitedNanos(Object id) {
+    synchronized long waitedNanos(Object id) {
         WaitingRow known = byId.get(id);
         return known == null ? 0 : clock.nanoTime() - known.sinceNanos;
     }
@@ -277,7 +277,7 @@ public final class Backlog {
         return causes.size();
     }
 
-    public synchronized boolean contains(Object id) {
+    synchronized boolean contains(Object id) {
         return byId.containsKey(id);
     }
 
@@ -310,21 +310,6 @@ public final class Backlog {
         return byId.containsKey(id) && rowOf(id).wasCommitted;
     }
 
-    /**
-     * Whether the application has just committed the row, or waits for one that no search has
-     * listed.
-     */
-    public synchronized boolean wasJustReported(Object id) {
-        WaitingRow known = byId.get(id);
-        return known != null
-                && (known.wasCommitted || (known.lastOffer != null && !known.wasListed))
-                && waitedNanos(id) < Draw.YOUNG_NANOS;
-    }
-
-    public synchronized boolean hasWaitedSince(Object id, long nanos) {
-        return byId.containsKey(id) && nanos - rowOf(id).sinceNanos >= 0;
-    }
-
     /** Notes that the row was read as final and without a number. */
     synchronized void due(Document row) {
         WaitingRow known = rowOf(row.id());
@@ -337,7 +322,7 @@ public final class Backlog {
     }
 
     /** Answers the callers with the row, which has its number. */
-    public synchronized void numbered(Document row, ReadStart start) {
+    synchronized void numbered(Document row, ReadStart start) {
         WaitingRow known = byId.get(row.id());
         if (known != null && !known.wasOfferedSince(start)) {
             remove(row.id());

@@ -19,29 +19,27 @@ import java.util.concurrent.TimeUnit;
  * @param value the text or the digits
  * @param date the date to store with it
  */
-public record Draw(
-        Document row, String value, NumberRef number, @Nullable LocalDate date, Source source) {
+record Draw(Document row, String value, NumberRef number, @Nullable LocalDate date, Source source) {
     /** A numbering normally takes far less than this, from the draw until the number is settled. */
-    public static final long YOUNG_NANOS = TimeUnit.SECONDS.toNanos(10);
+    static final long YOUNG_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     /** Where the number comes from. */
-    public enum Source {
+    enum Source {
         /** This pass has drawn it for a new key. */
         NEW,
-        /** An earlier pass of this instance has drawn it, or an operator has. */
-        OWN,
-        /** Another instance has left it open. */
+
+        /** An earlier pass has left it open. */
         RESUMED,
         /** It is settled, and the row has lost it. */
         RESTORED
     }
 
-    public Change change() {
+    Change change() {
         return new Change(row, row.numbered(value, date));
     }
 
     /** Whether the result of {@code DocumentTable.store} shows the number in its row. */
-    public boolean isIn(Map<Object, String> stored) {
+    boolean isIn(Map<Object, String> stored) {
         return value.stripTrailing().equals(stored.get(row.id()));
     }
 
@@ -49,7 +47,7 @@ public record Draw(
      * Whether rows that draw together must get their numbers in their order, which costs a round
      * trip.
      */
-    public static boolean needsOrder(List<Document> rows, Set<Object> listed) {
+    static boolean needsOrder(List<Document> rows, Set<Object> listed) {
         return rows.stream().anyMatch(row -> listed.contains(row.id()))
                 || rows.stream().map(Document::date).distinct().count() > 1;
     }

@@ -13,16 +13,14 @@ import org.jspecify.annotations.Nullable;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.logging.Level;
 
 /** Reads waiting rows, and tells the backlog and the log what has become of them. Thread-safe. */
-public final class DueRows {
+final class DueRows {
     /** A report of a commit can be wrong, so an invisible row is not counted for ever. */
     private static final long INVISIBLE_NANOS_MAX = TimeUnit.HOURS.toNanos(1);
 
@@ -37,7 +35,7 @@ public final class DueRows {
      *
      * @param locked the ids of those that another transaction is known to lock
      */
-    public record Read(Map<Object, Document> rows, Set<Object> locked) {}
+    record Read(Map<Object, Document> rows, Set<Object> locked) {}
 
     /**
      * @param patienceNanos how long a locked row waits before that is reported
@@ -68,26 +66,12 @@ public final class DueRows {
 
     /**
      * Reads rows. A replica may lack a commit, so the primary confirms each row that seems to be
-     * missing or a draft, and a witness that seems to have changed.
+     * missing or a draft.
      */
-    public Map<Object, Document> read(List<Object> ids, @Nullable Document witness)
-            throws SQLException {
-        Set<Object> wanted = new LinkedHashSet<>(ids);
-        if (witness != null) {
-            wanted.add(witness.id());
-        }
-        Map<Object, Document> found = readEach(List.copyOf(wanted), Freshness.ANY);
-        List<Object> doubted = new ArrayList<>();
-        for (Object id : wanted) {
-            Document row = found.get(id);
-            if (row == null
-                    || ((witness != null && id.equals(witness.id()))
-                            ? !Objects.equals(row.number(), witness.number())
-                            : row.number() == null && !row.isFinal())) {
-                doubted.add(id);
-                found.remove(id);
-            }
-        }
+    Map<Object, Document> read(List<Object> ids) throws SQLException {
+        Map<Object, Document> found = readEach(ids, Freshness.ANY);
+        found.values().removeIf(row -> row.number() == null && !row.isFinal());
+        List<Object> doubted = ids.stream().filter(id -> !found.containsKey(id)).toList();
         found.putAll(readEach(doubted, Freshness.PRIMARY));
         return found;
     }
@@ -245,7 +229,7 @@ public final class DueRows {
     }
 
     /** Gives a row that could not be locked or updated another turn. */
-    public void postponeLocked(Object id) {
+    void postponeLocked(Object id) {
         if (!backlog.noteLock(id) && backlog.waitedNanos(id) > patienceNanos) {
             String message =
                     "%s %s still waits: the row cannot be updated. A transaction locks it, or a policy or a trigger prevents the UPDATE"
@@ -266,7 +250,7 @@ public final class DueRows {
         }
     }
 
-    public void warn(Object id, String message) {
+    void warn(Object id, String message) {
         log.write(Level.WARNING, table.name() + " " + id + " " + message);
     }
 }

@@ -15,6 +15,8 @@ import io.nextval.numbering.ledger.KeyedDraws.Call;
 import io.nextval.numbering.ledger.KeyedDraws.Drawn;
 import io.nextval.numbering.ledger.Ledger;
 import io.nextval.numbering.ledger.Ledger.Sequence;
+import io.nextval.numbering.migration.InferredDraw;
+import io.nextval.numbering.migration.OpenInferredDraws;
 import io.nextval.numbering.numberer.Draw.Source;
 
 import org.jspecify.annotations.Nullable;
@@ -33,7 +35,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 
 /**
- * Takes each row's idempotency key from its key column. It keeps no state. Thread-safe.
+ * Takes each row's idempotency key from its key column. Thread-safe.
  *
  * <p><b>Why that suffices.</b> A UUID names one document, wherever its row is. The cluster gives
  * each key one number, so every instance gets the same number for the row, after any crash,
@@ -41,42 +43,42 @@ import java.util.stream.Collectors;
  * one at any time. Two things can contradict the account of a known key, and both hold the row:
  * another date, and another row with the same key.
  */
-public final class KeyColumn implements KeySource {
+final class KeyColumn {
     private static final int ATTEMPTS_MAX = 1_000;
     private static final String RUNBOOK = "See docs/incidents/held-documents.md";
 
     private final DocumentTable table;
     private final Ledger ledger;
-    private final DueRows rows;
+    private final OpenInferredDraws inferred;
 
     /** A row with the cluster's answer for one of its keys. */
     private record Answer(Document row, NumberRef key, Drawn drawn) {}
 
-    public KeyColumn(Numberer.Parts parts) {
+    KeyColumn(Numberer.Parts parts) {
         this.table = parts.table();
         this.ledger = parts.ledger();
-        this.rows = parts.rows();
+        this.inferred = new OpenInferredDraws(table, ledger);
     }
 
-    @Override
-    public DueRows.Read read(List<Object> ids) throws SQLException {
-        return rows.readLocking(ids);
-    }
-
-    @Override
-    public Map<Object, String> store(List<Draw> draws) throws SQLException {
-        return table.store(draws.stream().map(Draw::change).toList(), () -> true);
-    }
-
-    /** Of two rows with one key, the second waits. Its next turn finds the key known. */
-    @Override
-    public Draws draw(Sequence sequence, List<Document> due, Set<Object> listed)
-            throws SQLException {
+    /**
+     * Gets the numbers for due rows of one sequence. Of two rows with one key, the second waits,
+     * and its next turn finds the key known.
+     *
+     * @param due in the order in which they must get their numbers
+     * @param listed the ids of those that a search has found
+     */
+    Draws draw(Sequence sequence, List<Document> due, Set<Object> listed) throws SQLException {
         Draws draws = new Draws();
         Set<UUID> keys = new HashSet<>();
         List<Document> open = new ArrayList<>();
+        Map<Object, InferredDraw> earlier = inferred.of(sequence.name(), due);
         for (Document row : due) {
-            if (row.key() == null) {
+            InferredDraw draw = earlier.get(row.id());
+            if (draw != null && !OpenNumbers.isOld(draw.account())) {
+                draws.waiting.add(row); // the instance that has drawn it may still store it
+            } else if (draw != null) {
+                draws.held.put(row, drawnWithoutKey(draw));
+            } else if (row.key() == null) {
                 draws.refused.put(row, lacksKey());
             } else if (keys.add(row.key())) {
                 open.add(row);
@@ -93,11 +95,17 @@ public final class KeyColumn implements KeySource {
         return draws;
     }
 
-    /** The refusal of a row whose key column is empty. */
-    public static SQLException lacksKey() {
+    private static SQLException lacksKey() {
         return new SQLException(
-                "its key is NULL; set it to a new UUID. Run nextval attach, so that every row gets one",
+                "its key is NULL. Run nextval attach --apply, which gives it one unless it has drawn a number already; see docs/reference/attach.md#add-the-key-to-a-numbered-table",
                 "22004");
+    }
+
+    private static Hold drawnWithoutKey(InferredDraw draw) {
+        return new Hold(
+                draw.doubt() + " Otherwise complete, settle or void that number. " + RUNBOOK,
+                draw.numbered(),
+                false);
     }
 
     private List<Answer> draw(Sequence sequence, List<Document> due, int attempt, boolean inOrder)
@@ -261,7 +269,7 @@ public final class KeyColumn implements KeySource {
                                 table.updateStatement(earlier),
                                 RUNBOOK),
                 null, // no command may store it, because the other row may have it
-                null);
+                true);
     }
 
     private Hold forgotten(Answer answer) {
@@ -270,7 +278,7 @@ public final class KeyColumn implements KeySource {
                 "its key has the number %s, whose account was deleted. If the document was issued with it, run in the database: %s; Otherwise give the row a new key. %s"
                         .formatted(answer.drawn.value(), table.updateStatement(earlier), RUNBOOK),
                 earlier,
-                null);
+                true);
     }
 
     private Hold redated(Answer answer, Account account, LocalDate drawnFor) {
@@ -289,16 +297,19 @@ public final class KeyColumn implements KeySource {
                                 otherwise,
                                 RUNBOOK),
                 answer.row.numbered(answer.drawn.value(), drawnFor),
-                null);
+                true);
     }
 
     /**
-     * A key does not name its table, and a process cannot know which databases share the sequence.
-     * So a number whose key is on no row here is no finding.
+     * Finds the rows of this table that open numbers were drawn for. A key does not name its table,
+     * and a process cannot know which databases share the sequence. So a number whose key is on no
+     * row here is no finding.
      */
-    @Override
-    public void compare(SequenceName sequence, List<Account> open, OpenNumbers.Findings findings)
+    void compare(SequenceName sequence, List<Account> open, OpenNumbers.Findings findings)
             throws SQLException {
+        for (InferredDraw draw : inferred.stored(sequence, open)) {
+            findings.stored(draw.account(), requireNonNull(draw.row()));
+        }
         Map<Account, UUID> keys = new LinkedHashMap<>();
         for (Account account : open) {
             UUID key = RowKey.uuidOf(account.key());
@@ -318,7 +329,7 @@ public final class KeyColumn implements KeySource {
                     if (has != null) {
                         findings.stored(account, has);
                     } else if (!own.isEmpty()) {
-                        findings.unstored(account, own.get(0).id().toString(), own.get(0));
+                        findings.unstored(account, own.get(0));
                     }
                 });
     }

@@ -25,7 +25,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -47,14 +46,12 @@ public final class Numberer {
     private static final int UNSORTED_MAX = 2 * Batches.ROWS_MAX;
 
     final Parts parts;
-    private final KeySource keys;
     private final OpenNumbers openNumbers;
     private final NumberingPass pass;
     private final Search search;
     private final Scheduler.Task task;
     private final String action;
     private final AtomicBoolean hasSearched = new AtomicBoolean();
-    private volatile boolean staysReady;
 
     // What follows is confined to the task.
     private long notBeforeNanos;
@@ -67,7 +64,7 @@ public final class Numberer {
     }
 
     /** What the tasks of one table share. */
-    public record Parts(
+    record Parts(
             DocumentTable table,
             Ledger ledger,
             Scheduler clock,
@@ -88,16 +85,6 @@ public final class Numberer {
                             Collectors.groupingBy(
                                     this::laneOf, LinkedHashMap::new, Collectors.toList()));
         }
-
-        /** Passes on a row that has committed its number. */
-        public void stored(Draw draw, Document row, ReadStart start) {
-            boolean isRestored = draw.source() == Draw.Source.RESTORED;
-            if (isRestored) {
-                rows.warn(row.id(), "had lost its number " + draw.value() + ", and has it again");
-            }
-            announcer.stored(row, draw.number(), isRestored);
-            backlog.numbered(row, start);
-        }
     }
 
     /**
@@ -110,14 +97,9 @@ public final class Numberer {
     public record Host(
             Scheduler numbering, Scheduler settling, Supplier<Collection<Numberer>> numberers) {}
 
-    /**
-     * Starts nothing yet.
-     *
-     * @param inference creates the source of keys for rows without one, if that is needed
-     */
+    /** Starts nothing yet. */
     public Numberer(
             DocumentTable table,
-            Function<Parts, KeySource> inference,
             Ledger ledger,
             @Nullable Listener listener,
             Log log,
@@ -152,12 +134,11 @@ public final class Numberer {
                                 log,
                                 host.settling,
                                 intervalNanos));
-        this.keys =
-                table.shape().hasKey() ? new KeySwitch(parts, inference) : inference.apply(parts);
+        KeyColumn keys = new KeyColumn(parts);
         this.openNumbers = new OpenNumbers(parts, keys);
         this.pass = new NumberingPass(parts, keys, new DateOrder(parts, host.numberers));
         this.task = numbering.task(this::step);
-        this.search = new Search(parts, keys, this::searched);
+        this.search = new Search(parts, this::searched);
         this.action =
                 "number the documents of " + table.name() + ", which wait for the next attempt";
         this.notBeforeNanos = numbering.nanoTime();
@@ -168,14 +149,6 @@ public final class Numberer {
     public void start() {
         search.request();
         parts.announcer.start(openNumbers);
-    }
-
-    /**
-     * From now on, lets the {@link KeySource} prepare the next draw directly after each search. A
-     * lone row then gets its number sooner, and an idle table causes more queries.
-     */
-    public void stayReady() {
-        staysReady = true;
     }
 
     /** Settles from now on without gathering numbers first. */
@@ -267,14 +240,10 @@ public final class Numberer {
         if (!search.isPending() && parts.backlog.turns(Turns::offeredCount) > UNSORTED_MAX) {
             search.request();
         }
-        boolean searched = hasSearched.getAndSet(false);
-        if (searched) {
+        if (hasSearched.getAndSet(false)) {
             pass.tidy();
         }
         runPass();
-        if (searched && staysReady && !isFailing() && !parts.backlog.turns(Turns::hasReadyLanes)) {
-            keys.prepare();
-        }
         if (!parts.backlog.turns(Turns::hasReadyLanes) && search.takeMore()) {
             search.request();
         }
@@ -284,7 +253,7 @@ public final class Numberer {
     }
 
     private void runPass() {
-        Batch batch = parts.backlog.nextBatch(keys.rowsMax());
+        Batch batch = parts.backlog.nextBatch(Batches.ROWS_MAX);
         try {
             pass.number(batch);
             if (!batch.all().isEmpty() || parts.backlog.size() == 0) {

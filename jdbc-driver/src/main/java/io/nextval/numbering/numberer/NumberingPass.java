@@ -29,14 +29,14 @@ import java.util.Set;
  * committed, with a key that names the row. So every instance gets the same number for it, before
  * and after any crash, and the row stays due until one has stored it. The update requires the key,
  * the series and the date of the draw. A number of a new key is on no document yet. For any other,
- * the {@link KeySource} decides.
+ * the {@link KeyColumn} decides.
  */
 final class NumberingPass {
     private final Numberer.Parts parts;
     private final DocumentTable table;
     private final Backlog backlog;
     private final DueRows rows;
-    private final KeySource keys;
+    private final KeyColumn keys;
     private final DateOrder dateOrder;
 
     /** The lanes whose last draw failed. */
@@ -45,7 +45,7 @@ final class NumberingPass {
     /** Of the current pass. */
     private ReadStart start;
 
-    NumberingPass(Numberer.Parts parts, KeySource keys, DateOrder dateOrder) {
+    NumberingPass(Numberer.Parts parts, KeyColumn keys, DateOrder dateOrder) {
         this.parts = parts;
         this.table = parts.table();
         this.backlog = parts.backlog();
@@ -55,9 +55,9 @@ final class NumberingPass {
         this.start = backlog.startRead();
     }
 
-    /** Drops what it remembers of rows that no longer wait. */
+    /** Ends the outage of the stopped lanes once no row waits for them. */
     void tidy() {
-        keys.tidy();
+
         if (backlog.size() == backlog.troubledCount()) { // another instance has drawn for them
             stopped.clear();
             parts.outages().succeeded(fullAction());
@@ -71,11 +71,8 @@ final class NumberingPass {
         }
         start = backlog.startRead();
         parts.sequences().prepareReads();
-        List<Object> ids = keys.begin(batch.all(), start);
-        if (ids.isEmpty()) {
-            return;
-        }
-        DueRows.Read read = keys.read(ids);
+        List<Object> ids = batch.all();
+        DueRows.Read read = rows.readLocking(ids);
         Set<Object> listed = Set.copyOf(batch.listed());
         Map<SequenceName, List<Document>> bySequence = new LinkedHashMap<>();
         List<Document> due = rows.stillDue(ids, read.rows(), start);
@@ -83,7 +80,6 @@ final class NumberingPass {
         for (Document row : due) {
             Lane lane = parts.laneOf(row);
             if (listed.contains(row.id())
-                    || keys.hasDrawn(row.id())
                     || !backlog.turns(turns -> turns.queueBehind(lane, row.id()))) {
                 bySequence.computeIfAbsent(lane.sequence(), first -> new ArrayList<>()).add(row);
             }
@@ -216,7 +212,7 @@ final class NumberingPass {
         }
         Map<Object, String> stored;
         try {
-            stored = keys.store(draws);
+            stored = table.store(draws.stream().map(Draw::change).toList());
         } catch (DocumentTable.RowRefusal e) {
             if (draws.size() == 1) {
                 refuseNumber(draws.get(0), e);
@@ -228,11 +224,21 @@ final class NumberingPass {
         }
         for (Draw draw : draws) {
             if (draw.isIn(stored)) {
-                parts.stored(draw, draw.change().after(), start);
+                stored(draw);
             } else {
                 rows.postponeLocked(draw.row().id());
             }
         }
+    }
+
+    private void stored(Draw draw) {
+        Document row = draw.change().after();
+        boolean isRestored = draw.source() == Draw.Source.RESTORED;
+        if (isRestored) {
+            rows.warn(row.id(), "had lost its number " + draw.value() + ", and has it again");
+        }
+        parts.announcer().stored(row, draw.number(), isRestored);
+        backlog.numbered(row, start);
     }
 
     private void refuseNumber(Draw draw, SQLException e) {

@@ -6,8 +6,6 @@ import io.nextval.numbering.NumberRef;
 import io.nextval.numbering.SequenceName;
 import io.nextval.numbering.ledger.Account;
 
-import org.jspecify.annotations.Nullable;
-
 import java.sql.SQLException;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -23,13 +21,13 @@ import java.util.logging.Level;
  * not get them. It voids nothing: a row that a query does not return may still exist. {@link
  * #search} is for one thread at a time.
  */
-public final class OpenNumbers {
+final class OpenNumbers {
     private final Numberer.Parts parts;
     private final DocumentTable table;
-    private final KeySource keys;
+    private final KeyColumn keys;
     private volatile Map<NumberRef, String> missing = Map.of();
 
-    OpenNumbers(Numberer.Parts parts, KeySource keys) {
+    OpenNumbers(Numberer.Parts parts, KeyColumn keys) {
         this.parts = parts;
         this.table = parts.table();
         this.keys = keys;
@@ -41,7 +39,7 @@ public final class OpenNumbers {
     }
 
     /** Whether a number was drawn longer ago than a numbering takes. */
-    public static boolean isOld(Account account) {
+    static boolean isOld(Account account) {
         return account.ageMillis() >= TimeUnit.NANOSECONDS.toMillis(Draw.YOUNG_NANOS);
     }
 
@@ -77,7 +75,7 @@ public final class OpenNumbers {
     }
 
     /** Takes what one search has found out about each open number. */
-    public final class Findings {
+    final class Findings {
         private final BiConsumer<Account, Document> stored;
         private final Map<NumberRef, String> messages = new LinkedHashMap<>();
 
@@ -90,28 +88,22 @@ public final class OpenNumbers {
         }
 
         /** The row has the number. */
-        public void stored(Account account, Document row) {
+        void stored(Account account, Document row) {
             stored.accept(account, row);
         }
 
-        /**
-         * The number was drawn for the row with this id, which lacks it.
-         *
-         * @param row null if no read returns it
-         */
-        public void unstored(Account account, String id, @Nullable Document row) {
+        /** The number was drawn for this row, which lacks it. */
+        void unstored(Account account, Document row) {
             String cause =
-                    row == null
-                            ? "cannot be found. It was deleted or lost, or a filter hides it"
-                            : row.number() != null
-                                    ? "has the number " + row.number()
-                                    : !row.isFinal()
-                                            ? "is no longer final"
-                                            : account.isOfCounterOf(row, table)
-                                                    ? null // a pass takes care of it
-                                                    : "has another series now";
+                    row.number() != null
+                            ? "has the number " + row.number()
+                            : !row.isFinal()
+                                    ? "is no longer final"
+                                    : account.isOfCounterOf(row, table)
+                                            ? null // a pass takes care of it
+                                            : "has another series now";
             if (cause != null) {
-                report(account, table.name() + ' ' + id + ' ' + cause);
+                report(account, table.name() + ' ' + row.id() + ' ' + cause);
             }
         }
 

@@ -7,4 +7,4 @@ package io.nextval.numbering.numberer;
  * @param offers how many times a commit or a waiting caller had offered a row
  * @param sightings how many rows had been seen as final
  */
-public record ReadStart(long offers, long sightings) {}
+record ReadStart(long offers, long sightings) {}

@@ -22,7 +22,7 @@ final class Search {
     private static final long BLANK_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final Numberer.Parts parts;
-    private final KeySource keys;
+
     private final Runnable whenDone;
     private final Scheduler.Task task;
     private final String action;
@@ -36,8 +36,8 @@ final class Search {
     private boolean hasChecked;
     private long blankNanos;
 
-    Search(Numberer.Parts parts, KeySource keys, Runnable whenDone) {
-        this.keys = keys;
+    Search(Numberer.Parts parts, Runnable whenDone) {
+
         this.parts = parts;
         this.whenDone = whenDone;
         this.task = parts.clock().task(this::step);
@@ -100,7 +100,7 @@ final class Search {
         if (!hasChecked) { // later searches must count the waiting rows while the cluster is down
             parts.sequences().prepareReads();
         }
-        keys.searchBegins();
+
         int limit = Backlog.SIZE_MAX + backlog.troubledCount();
         List<Document> due = parts.table().due(limit);
         List<Object> unlisted = backlog.searched(due, parts::laneOf);
@@ -136,7 +136,7 @@ final class Search {
         for (List<Object> batch : Batches.of(ids)) {
             ReadStart start = parts.backlog().startRead();
             parts.rows()
-                    .stillDue(batch, parts.rows().read(batch, null), start)
+                    .stillDue(batch, parts.rows().read(batch), start)
                     .forEach(row -> parts.backlog().retry(row.id()));
         }
     }

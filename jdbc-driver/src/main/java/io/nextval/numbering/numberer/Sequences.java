@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Looks up the sequences of one table, and remembers them until the next search. Thread-safe. */
-public final class Sequences {
+final class Sequences {
     private final DocumentTable table;
     private final Ledger ledger;
     private final Map<SequenceName, Sequence> checked = new ConcurrentHashMap<>();
@@ -29,12 +29,12 @@ public final class Sequences {
     }
 
     /** The name as the application gives it. A row's own tenant selects its sequence. */
-    public SequenceName nameOf(Document row) {
+    SequenceName nameOf(Document row) {
         return table.sequence().withTenant(String.valueOf(row.tenant()));
     }
 
     /** A sequence from which the table may draw; otherwise an error of class 42. */
-    public Sequence forDrawing(SequenceName name) throws SQLException {
+    Sequence forDrawing(SequenceName name) throws SQLException {
         Sequence sequence = checked.get(name);
         if (sequence == null) {
             table.prepare(name);
@@ -54,12 +54,12 @@ public final class Sequences {
     }
 
     /** The name with its schema; null if there is no such sequence with accounts. */
-    public @Nullable SequenceName find(SequenceName name) throws SQLException {
+    private @Nullable SequenceName find(SequenceName name) throws SQLException {
         Sequence sequence = describe(name);
         return sequence == null ? null : sequence.name();
     }
 
-    public @Nullable Sequence describe(SequenceName name) throws SQLException {
+    private @Nullable Sequence describe(SequenceName name) throws SQLException {
         Sequence sequence = checked.get(name);
         return sequence != null ? sequence : ledger.describe(name);
     }

@@ -45,6 +45,14 @@ final class KeyLookups {
         this.triggers = triggers;
     }
 
+    /** Checks the key column once, for a table that could not be read at the start. */
+    void checkColumn() throws SQLException {
+        String key = table.key();
+        if (type == null && key != null) {
+            type = database.statement(false, connection -> type(connection, table.table(), key));
+        }
+    }
+
     /** See {@link DocumentTable#withKeys}. */
     List<Document> rows(List<UUID> keys, String columns) throws SQLException {
         String key = requireNonNull(table.key());

@@ -25,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BooleanSupplier;
 
 /** Stores numbers in their rows. See {@link DocumentTable#store}. Thread-safe. */
 final class NumberUpdates {
@@ -86,7 +85,7 @@ final class NumberUpdates {
         return known == null ? "" : ", " + known.assignment();
     }
 
-    Map<Object, String> store(List<Change> changes, BooleanSupplier isInTime) throws SQLException {
+    Map<Object, String> store(List<Change> changes) throws SQLException {
         for (Change change : changes) {
             String number = requireNonNull(change.after().number());
             String literal =
@@ -101,10 +100,8 @@ final class NumberUpdates {
                         && changes.stream().map(Change::before).noneMatch(Spellings::isRespelled);
         Connections.Work<Map<Object, String>> update =
                 single ? inOneStatement(Batches.padded(changes)) : inTransaction(changes);
-        Connections.Work<Map<Object, String>> work =
-                connection -> isInTime.getAsBoolean() ? update.with(connection) : Map.of();
         try {
-            return single ? database.statement(true, work) : database.transaction(true, work);
+            return single ? database.statement(true, update) : database.transaction(true, update);
         } catch (SQLException e) {
             if (database.isConflict(e)) {
                 return Map.of();

@@ -1,6 +1,5 @@
 package io.nextval.numbering.sql;
 
-import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import io.nextval.numbering.Batches;
@@ -119,20 +118,10 @@ public final class RowQueries {
      */
     public List<Document> select(Connection connection, String sql, List<Object> ids, int limit)
             throws SQLException {
-        return select(connection, sql, ids, List.of(), limit);
-    }
-
-    /** As the other, for a statement whose last parameters are dates. */
-    public List<Document> select(
-            Connection connection, String sql, List<Object> ids, List<LocalDate> days, int limit)
-            throws SQLException {
         try (PreparedStatement query = connection.prepareStatement(sql)) {
             query.setMaxRows(limit);
             for (int i = 0; i < ids.size(); i++) {
                 table.id().type().bind(query, i + 1, ids.get(i));
-            }
-            for (int i = 0; i < days.size(); i++) {
-                requireNonNull(table.date()).type().bind(query, ids.size() + i + 1, days.get(i));
             }
             List<Document> rows = new ArrayList<>();
             try (ResultSet row = query.executeQuery()) {
@@ -169,7 +158,7 @@ public final class RowQueries {
                     id,
                     KeyType.read(row, 8),
                     table.tenant() == null
-                            ? table.naming().tenant()
+                            ? table.connectionTenant()
                             : value(table.tenant(), row, 5),
                     Document.text(value(table.series(), row, 3)),
                     date,

@@ -33,7 +33,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
-import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -263,6 +262,7 @@ public final class SqlTable implements DocumentTable {
 
     @Override
     public List<Document> due(int limit) throws SQLException {
+        lookups.checkColumn();
         List<Document> due = due("", List.of(), oldestFirst(), limit);
         if (due.size() < limit) {
             search.sweepIfDue(oldestFirst(), limit, due.size());
@@ -318,7 +318,7 @@ public final class SqlTable implements DocumentTable {
     }
 
     /** A condition whose parameter is the id of the other row. */
-    public String comparedWithRow(String column, String operator) {
+    private String comparedWithRow(String column, String operator) {
         return " AND %1$s %2$s (SELECT %1$s FROM %3$s WHERE %4$s = ?)"
                 .formatted(column, operator, table.table(), table.id().sql());
     }
@@ -341,10 +341,9 @@ public final class SqlTable implements DocumentTable {
     }
 
     @Override
-    public Map<Object, String> store(List<Change> changes, BooleanSupplier isInTime)
-            throws SQLException {
+    public Map<Object, String> store(List<Change> changes) throws SQLException {
         try {
-            Map<Object, String> stored = updates.store(changes, isInTime);
+            Map<Object, String> stored = updates.store(changes);
             search.stored(stored.size());
             return stored;
         } finally {

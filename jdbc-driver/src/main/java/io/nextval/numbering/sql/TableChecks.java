@@ -55,8 +55,6 @@ public final class TableChecks {
                             .orElse(null);
             if (table.key() != null) {
                 checkGuard(catalog, table.key(), warnings);
-            } else {
-                checkUnusedKey(warnings);
             }
             if (catalog != null) {
                 checkVisibility(catalog, warnings);
@@ -103,15 +101,6 @@ public final class TableChecks {
             warnings.add(
                     "the key column %s of %s has no default, so a row may commit without a key%s"
                             .formatted(key, table.name(), ATTACH));
-        }
-    }
-
-    private void checkUnusedKey(List<String> warnings) throws SQLException {
-        Guard guard = new Triggers(database, table).read().guard();
-        if (guard != null) {
-            warnings.add(
-                    "%s has the key column %s, but its description does not name it, so the numbering infers keys. Add key-column. If this description has already numbered rows, first stop all its instances, and run nextval number --once with it"
-                            .formatted(table.name(), guard.key()));
         }
     }
 

@@ -32,10 +32,8 @@ public final class TablePlaces {
      * Where a table is.
      *
      * @param text is equal for two connections exactly if they lead to one table
-     * @param server as the text, but it stays the same if the table is dropped and created
-     * @param storage changes when the table is truncated or rewritten; constant if that is unknown
      */
-    public record Place(String text, String server, String storage, boolean mayHideRows) {}
+    public record Place(String text, boolean mayHideRows) {}
 
     public TablePlaces(SqlTable rows) {
         this.rows = rows;
@@ -49,14 +47,10 @@ public final class TablePlaces {
         if (database.isPostgres() && name != null) {
             List<String> row =
                     query(
-                            "SELECT current_database(), extract(epoch FROM pg_postmaster_start_time()), oid, relfilenode FROM pg_class WHERE oid = to_regclass(?)",
+                            "SELECT current_database(), extract(epoch FROM pg_postmaster_start_time()), oid FROM pg_class WHERE oid = to_regclass(?)",
                             name.sql());
             if (!row.isEmpty()) {
-                return new Place(
-                        row.subList(0, 3).toString(),
-                        row.subList(0, 2).toString(),
-                        row.get(3),
-                        mayHideRows);
+                return new Place(row.toString(), mayHideRows);
             }
         }
         List<String> server = server();
@@ -72,7 +66,7 @@ public final class TablePlaces {
                                         + (isQualified ? "" : "\0" + connection.getSchema())
                                         + '\0'
                                         + table.table());
-        return new Place(text, text, "", mayHideRows);
+        return new Place(text, mayHideRows);
     }
 
     private List<String> server() throws SQLException {

@@ -8,7 +8,6 @@ import io.nextval.numbering.ledger.ClusterLedger;
 import io.nextval.numbering.ledger.Connector;
 import io.nextval.numbering.ledger.KeyedDraws;
 import io.nextval.numbering.ledger.Ledger;
-import io.nextval.numbering.numberer.KeySource;
 import io.nextval.numbering.numberer.Meters;
 import io.nextval.numbering.numberer.Numberer;
 
@@ -20,7 +19,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
@@ -55,29 +53,21 @@ public final class Workers implements AutoCloseable {
                 .runWithin(RESIZE_NANOS);
     }
 
-    public AccountCalls accounts() {
-        return accounts;
-    }
-
     /** Starts to number a table, and searches it now and at each interval. */
     public Numberer number(
-            DocumentTable table,
-            Function<Numberer.Parts, KeySource> inference,
-            Numberer.@Nullable Listener listener,
-            Duration interval) {
-        return number(table, inference, listener, interval, log);
+            DocumentTable table, Numberer.@Nullable Listener listener, Duration interval) {
+
+        return number(table, listener, interval, log);
     }
 
     /** As the other method, for a table with a log of its own. */
     public Numberer number(
             DocumentTable table,
-            Function<Numberer.Parts, KeySource> inference,
             Numberer.@Nullable Listener listener,
             Duration interval,
             Log tableLog) {
         Numberer.Host host = new Numberer.Host(numbering, settling, Meters::numberers);
-        Numberer numberer =
-                new Numberer(table, inference, ledger, listener, tableLog, host, interval);
+        Numberer numberer = new Numberer(table, ledger, listener, tableLog, host, interval);
         numberers.add(numberer);
         Meters.add(numberer);
         numberer.start();

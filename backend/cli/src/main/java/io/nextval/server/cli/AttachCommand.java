@@ -93,7 +93,7 @@ final class AttachCommand implements Callable<Integer> {
     @Option(
             names = "--switch",
             description =
-                    "State that every instance which numbers the table has key-column by now. This completes the switch of a running table.")
+                    "State that no numbering of a release before 0.9.0 serves the table any more. This gives keys to a table that was numbered without a key column.")
     private boolean switches;
 
     @Option(
@@ -179,6 +179,7 @@ final class AttachCommand implements Callable<Integer> {
         Request request =
                 new Request(
                         describedTables(target.schema()),
+                        target::connect,
                         sequenceOptions,
                         applies,
                         switches,

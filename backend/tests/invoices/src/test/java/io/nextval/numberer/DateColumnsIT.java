@@ -21,8 +21,6 @@ import io.nextval.numberer.Engines.Engine;
 import io.nextval.numbering.Document;
 import io.nextval.numbering.DocumentTable;
 import io.nextval.numbering.SequenceName;
-import io.nextval.numbering.inferred.SqlHistory;
-import io.nextval.numbering.inferred.TableHistory;
 import io.nextval.numbering.sql.SqlTable;
 import io.nextval.numbering.sql.database.Connections;
 import io.nextval.numbering.sql.database.JdbcColumns;
@@ -137,7 +135,7 @@ final class DateColumnsIT {
                                         "1 = 1",
                                         null,
                                         null)
-                                .describe(connections, new SequenceName("", "inv"), null),
+                                .describe(connections, new SequenceName("", "inv")),
                         sequence -> "");
         table.useZone(BERLIN);
         return table;
@@ -181,16 +179,9 @@ final class DateColumnsIT {
         }
         assertThat(rows(url, "SELECT issued FROM invoice WHERE code LIKE 'N%' ORDER BY id"))
                 .isEqualTo(times);
-        TableHistory history = new SqlHistory(table);
-        TableHistory.Days days = new TableHistory.Days(newYear, newYear);
-        assertThat(history.numberedLike(due.get(0), days, null, 2))
-                .extracting(Document::id)
-                .containsExactly(3L, 2L);
-        assertThat(history.numberedLike(due.get(0), days, 2L, 2)).isEmpty();
-
         execute(url, "UPDATE invoice SET code = NULL WHERE id = 1");
         paste(url, table.updateStatement(due.get(0).numbered("N1", newYear)));
-        assertThat(history.numberedLike(due.get(0), days, 2L, 2))
+        assertThat(table.read(List.of(1L), DocumentTable.Freshness.ANY).values())
                 .extracting(Document::date)
                 .containsExactly(newYear);
     }
@@ -342,7 +333,7 @@ final class DateColumnsIT {
                         new JdbcColumns(
                                         "invoice", "id", null, "code", null, null, "issued", false,
                                         null, "1 = 1", "1 = 0", null, null)
-                                .describe(connections, new SequenceName("", "inv"), null),
+                                .describe(connections, new SequenceName("", "inv")),
                         sequence -> "");
         assertThat(drafts.read(List.of(2L), DocumentTable.Freshness.ANY).values())
                 .extracting(Document::problem)

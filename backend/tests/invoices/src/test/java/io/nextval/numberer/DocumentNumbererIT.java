@@ -55,7 +55,9 @@ final class DocumentNumbererIT {
     private static final String SEQUENCE =
             "CREATE SEQUENCE inv WITH SERIES PER YEAR TIME ZONE 'UTC' FORMAT '{YY}-{N}' WITH ACCOUNTS";
     private static final String TABLE =
-            "DROP TABLE IF EXISTS invoice, credit; CREATE TABLE invoice (id int PRIMARY KEY, tenant char(8) DEFAULT 'a', day date DEFAULT '2026-05-01', posted bool DEFAULT true, code text, UNIQUE (tenant, code))";
+            "DROP TABLE IF EXISTS invoice, credit; CREATE TABLE invoice (id int PRIMARY KEY, tenant char(8) DEFAULT 'a', day date DEFAULT '2026-05-01', posted bool DEFAULT true, code text, "
+                    + Lab.KEY
+                    + ", UNIQUE (tenant, code))";
     private static final Logger LOGGER = Logger.getLogger("io.nextval.jdbc");
 
     @RegisterExtension static final Postgres POSTGRES = new Postgres("numberer");
@@ -156,7 +158,7 @@ final class DocumentNumbererIT {
                                 POSTGRES.url(),
                                 "SELECT DISTINCT code = '26-' || row_number() OVER (ORDER BY day, id) FROM invoice"))
                 .containsExactly("t");
-        assertThat(updates).as("the first row alone, and four batches").hasValue(5);
+        assertThat(updates).as("four batches").hasValue(4);
     }
 
     @Test
@@ -198,13 +200,13 @@ final class DocumentNumbererIT {
         try (Connection slow = POSTGRES.connect();
                 Statement statement = slow.createStatement()) {
             statement.execute("BEGIN; SELECT FROM invoice WHERE id = 1 FOR UPDATE");
-            assertThat(number(start(invoices()), 2)).isEqualTo("26-2");
+            assertThat(number(start(invoices()), 2)).isEqualTo("26-1");
         }
         awaitAccounts("a 26-1 settled", "a 26-2 settled");
     }
 
     @Test
-    void aRowThatChangesAfterItsDrawLeavesAVoidNumberWithTheReason() throws SQLException {
+    void aRowThatChangesAfterItsDrawLeavesItsNumberOpen() throws SQLException {
         POSTGRES.execute("INSERT INTO invoice VALUES (0, 'first')");
         DocumentNumberer numberer = start(invoices().searchInterval(OFTEN));
         assertThat(number(numberer, 0)).isEqualTo("26-1");
@@ -218,20 +220,21 @@ final class DocumentNumbererIT {
                                 "UPDATE invoice SET code = 'manual' WHERE id = 4"));
         POSTGRES.execute("INSERT INTO invoice SELECT generate_series(1, 4)");
         awaitAccounts(
-                "a 26-1 the document was deleted",
-                "a 26-2 the document's date was changed",
-                "a 26-3 the document's series was changed",
-                "a 26-4 the document has another number",
-                "a 27-1 settled",
+                "a 26-1 open",
+                "a 26-2 open",
+                "a 26-3 open",
+                "a 26-4 open",
                 "b 26-1 settled",
                 "first 26-1 settled");
         assertThat(rows(POSTGRES.url(), "SELECT code FROM invoice WHERE id > 0 ORDER BY id"))
-                .containsExactly("27-1", "26-1", "manual");
+                .containsExactly("", "26-1", "manual");
+        assertThatThrownBy(() -> number(numberer, 2)).hasMessageContaining("is held");
     }
 
     @Test
     void tablesAndDatabasesWithTheSameIdsShareASequence() throws SQLException {
-        POSTGRES.execute("INSERT INTO invoice VALUES (1); CREATE TABLE credit AS TABLE invoice");
+        POSTGRES.execute(
+                "INSERT INTO invoice VALUES (1); CREATE TABLE credit (LIKE invoice INCLUDING ALL); INSERT INTO credit VALUES (1)");
         OTHER.execute(TABLE, "INSERT INTO invoice VALUES (1)");
         DocumentNumberer.Listener keepsOpen =
                 document -> {
@@ -256,7 +259,9 @@ final class DocumentNumbererIT {
     void theNumberingSetsTheDateOfABareNumber() throws SQLException {
         UUID id = UUID.randomUUID();
         POSTGRES.execute(
-                "CREATE TABLE credit (id uuid, tenant int, day date, code numeric(9, 2), posted bool)",
+                "CREATE TABLE credit (id uuid, tenant int, day date, code numeric(9, 2), posted bool, "
+                        + Lab.KEY
+                        + ")",
                 "INSERT INTO credit VALUES ('" + id + "', 7, NULL, NULL, true)");
         LocalDate before = LocalDate.now(ZoneOffset.UTC);
         Numbered credit =
@@ -351,6 +356,8 @@ final class DocumentNumbererIT {
                 .hasMessageContaining("must be a date");
         assertThatThrownBy(() -> start(DocumentNumberer.of(pool, "invoice", "id", "required")))
                 .hasMessageContaining("must allow NULL");
+        assertThatThrownBy(() -> start(invoices().keyColumn("uid")))
+                .hasMessageContainingAll("has no key column uid", "nextval attach");
         assertThatThrownBy(() -> invoices().start(POSTGRES.url(), "inv"))
                 .hasMessageContaining("jdbc:nextval://");
         assertThatThrownBy(() -> invoices().start(NEXTVAL, "shop.inv"))

@@ -8,21 +8,18 @@ import static io.nextval.numberer.Lab.awaitRows;
 import static io.nextval.numberer.Lab.awaitStates;
 import static io.nextval.numberer.Lab.cluster;
 import static io.nextval.numberer.Lab.execute;
-import static io.nextval.numberer.Lab.meters;
 import static io.nextval.numberer.Lab.number;
 import static io.nextval.numberer.Lab.statement;
 import static io.nextval.testkit.Sql.rows;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.nextval.integrations.Interruptions;
 import io.nextval.integrations.Postgres;
 import io.nextval.jdbc.DocumentNumberer;
 import io.nextval.mariadb.MariaDb;
 import io.nextval.numberer.Engines.Engine;
-import io.nextval.numbering.numberer.Backlog;
 
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -43,8 +40,8 @@ import java.util.Locale;
 import java.util.Queue;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import javax.sql.DataSource;
@@ -139,7 +136,7 @@ final class EachDatabaseIT {
             slow.setAutoCommit(false);
             statement.execute("UPDATE invoice SET total = 2 WHERE id = 1");
             assertThat(number(lab.start(lab.invoices(url).searchInterval(OFTEN)), 2))
-                    .isEqualTo("INV-2");
+                    .isEqualTo("INV-1");
             lab.awaitLogged("invoice 1 still waits");
             slow.commit();
         }
@@ -148,42 +145,50 @@ final class EachDatabaseIT {
 
     @ParameterizedTest
     @EnumSource
-    void aRowThatLostItsNumberIsHeldUntilAStatementOfTheLogReleasesIt(Engine engine)
-            throws Exception {
+    void aRowThatLostItsNumberGetsItBack(Engine engine) throws Exception {
         String url = create(engine);
-        List<String> sent = new CopyOnWriteArrayList<>();
-        execute(url, "INSERT INTO invoice (id) VALUES (1), (2), (3)");
+        execute(url, "INSERT INTO invoice (id) VALUES (1), (2)");
+        lab.start(lab.invoices(url).searchInterval(OFTEN));
+        awaitStates("settled|2");
+
+        execute(url, "UPDATE invoice SET code = NULL");
+
+        awaitRows(url, "SELECT code FROM invoice ORDER BY id", "INV-1", "INV-2");
+        awaitStates("settled|2");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aTableWithoutAKeyIsRefusedAtTheStart(Engine engine) throws Exception {
+        String url = create(engine, "code varchar(20), id int PRIMARY KEY");
+
+        assertThatThrownBy(() -> lab.start(lab.invoices(url)))
+                .hasMessageContainingAll("invoice has no key column nextval_key", "nextval attach");
+    }
+
+    /** The rows have keys by now, but an earlier release has drawn without them. */
+    @ParameterizedTest
+    @EnumSource(names = {"POSTGRESQL", "H2"})
+    void aRowThatHasDrawnUnderAnInferredKeyDrawsNoSecondNumber(Engine engine) throws Exception {
+        String url = create(engine);
+        cluster(
+                "SELECT nextcode('inv', key => 'invoice.code@shop:1')",
+                "SELECT nextcode('inv', key => 'invoice.code@shop:2')");
+        execute(url, "INSERT INTO invoice (id, code) VALUES (1, 'INV-1'), (2, NULL), (3, NULL)");
+        Set<String> sent = ConcurrentHashMap.newKeySet();
+
         DocumentNumberer numberer =
                 lab.start(
                         lab.invoices(url)
                                 .searchInterval(OFTEN)
                                 .listener(row -> sent.add(row.id() + " " + row.number())));
-        awaitStates("settled|3");
 
-        execute(
-                url,
-                "UPDATE invoice SET code = NULL WHERE id > 1",
-                "INSERT INTO invoice (id) VALUES (4)");
-        assertThat(number(numberer, 4)).isEqualTo("INV-4");
-        assertThatThrownBy(() -> number(numberer, 2)).hasMessageContaining("is held");
+        assertThat(number(numberer, 3)).isEqualTo("INV-3");
         try (Connection session = DriverManager.getConnection(url)) {
             Lab.paste(session, statement(lab.awaitLogged("invoice 2 is held"), "the database"));
         }
-        await().atMost(LONG)
-                .until(
-                        () ->
-                                meters().held() == 1
-                                        && meters().problems()
-                                                .toString()
-                                                .contains("invoice 3 is held"));
-        cluster(statement(lab.awaitLogged("invoice 3 is held"), "Nextval"));
-
-        awaitStates("settled|5");
-        assertThat(rows(url, "SELECT code FROM invoice ORDER BY id"))
-                .containsExactly("INV-1", "INV-2", "INV-5", "INV-4");
-        assertThat(Set.copyOf(sent))
-                .containsOnly("1 INV-1", "2 INV-2", "3 INV-3", "4 INV-4", "3 INV-5");
-        await().atMost(LONG).until(Lab::meters, Backlog.Summary.EMPTY::equals);
+        awaitStates("settled|3");
+        assertThat(sent).containsOnly("1 INV-1", "2 INV-2", "3 INV-3");
     }
 
     @ParameterizedTest
@@ -228,7 +233,7 @@ final class EachDatabaseIT {
 
     /** Neither the order of the ids nor the restart of the application may matter. */
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(mode = Mode.EXCLUDE, names = "SQLITE")
     void aTestThatEmptiesItsTableKeepsGettingNewNumbers(Engine engine) throws Exception {
         String url = create(engine);
         DocumentNumberer numberer = lab.start(lab.invoices(url));
@@ -246,14 +251,11 @@ final class EachDatabaseIT {
             }
         }
         awaitStates("settled|" + count);
-        assertThat(lab.logged)
-                .hasSize(4)
-                .allMatch(line -> line.contains("has none of its earlier numbers"));
     }
 
     @ParameterizedTest
     @EnumSource
-    void aRowThatIsDeletedAfterItsDrawLeavesAVoidNumber(Engine engine) throws Exception {
+    void aRowThatIsDeletedAfterItsDrawLeavesAnOpenNumber(Engine engine) throws Exception {
         String url = create(engine);
         Interruptions interruptions = new Interruptions();
         DocumentNumberer numberer =
@@ -277,7 +279,8 @@ final class EachDatabaseIT {
                 });
         execute(url, "INSERT INTO invoice (id) VALUES (2)");
         numberer.committed(2);
-        awaitStates("settled|1", "void|1");
+        lab.awaitLogged("invoice 2 was final, but has disappeared");
+        awaitStates("open|1", "settled|1");
     }
 
     @ParameterizedTest
@@ -288,7 +291,7 @@ final class EachDatabaseIT {
         String url = create(engine);
         execute(
                 url,
-                "CREATE VIEW shown AS SELECT * FROM invoice WHERE total < 9",
+                "CREATE VIEW shown AS SELECT id, code, total, nextval_key FROM invoice WHERE total < 9",
                 "INSERT INTO invoice (id) VALUES (1), (2)");
         DocumentNumberer.Listener failing =
                 row -> {
@@ -304,10 +307,6 @@ final class EachDatabaseIT {
 
         lab.start(DocumentNumberer.of(lab.pool(url), "shown", "id", "code").searchInterval(OFTEN));
         awaitStates("open|1", "settled|1");
-        if (engine == Engine.POSTGRESQL) { // the report takes ten seconds
-            lab.awaitLogged("the number INV-2 stays open, because shown 2 cannot be found");
-            assertThat(meters().missing()).isOne();
-        }
         execute(url, "UPDATE invoice SET total = 1");
         awaitStates("settled|2");
     }

@@ -37,15 +37,32 @@ final class Engines implements AfterAllCallback {
         this.mariaDb = mariaDb;
     }
 
-    /** Creates the table {@code invoice} anew, and returns the database's URL. */
+    /**
+     * Creates the table {@code invoice} anew, with a key if it has an id, and returns the
+     * database's URL.
+     */
     String create(Engine engine, String columns) throws Exception {
         String url = url(engine);
         execute(
                 url,
                 "DROP VIEW IF EXISTS shown",
                 "DROP TABLE IF EXISTS invoice",
-                "CREATE TABLE invoice (" + columns + ")");
+                "CREATE TABLE invoice ("
+                        + (columns.startsWith("id ")
+                                ? columns.replaceFirst("(, CHECK .*)?$", ", " + key(engine) + "$1")
+                                : columns)
+                        + ")");
         return url;
+    }
+
+    /** A key column that an INSERT without a column list may leave out. */
+    static String key(Engine engine) {
+        return switch (engine) {
+            case POSTGRESQL -> Lab.KEY;
+            case H2 -> "nextval_key uuid INVISIBLE DEFAULT random_uuid()";
+            case SQLITE -> "nextval_key text AS (substr(hex(zeroblob(16)) || hex(id), -32))";
+            default -> "nextval_key char(36) DEFAULT (uuid()) INVISIBLE";
+        };
     }
 
     String url(Engine engine) throws Exception {

@@ -32,6 +32,10 @@ import java.util.regex.Pattern;
 final class Lab implements BeforeEachCallback, AfterEachCallback {
     static final String CLUSTER = "jdbc:nextval:mem:Lab";
     static final String SEQUENCE = "CREATE SEQUENCE inv FORMAT 'INV-{N}' WITH ACCOUNTS";
+
+    /** The key column of a table in PostgreSQL. */
+    static final String KEY = "nextval_key uuid DEFAULT gen_random_uuid() UNIQUE";
+
     static final Duration LONG = Duration.ofSeconds(40);
     static final Duration OFTEN = Duration.ofMillis(300);
 
@@ -102,9 +106,14 @@ final class Lab implements BeforeEachCallback, AfterEachCallback {
                 expected);
     }
 
-    /** The log without the warning of a table whose numbers have no unique constraint. */
+    /** The log without the warnings of a table that is not attached. */
     List<String> loggedBesidesConstraint() {
-        return logged.stream().filter(line -> !line.contains("has no unique constraint")).toList();
+        return logged.stream()
+                .filter(
+                        line ->
+                                !line.matches(
+                                        ".* has no (unique constraint|unique index|guard trigger).*"))
+                .toList();
     }
 
     /** Returns the last message with this text. */

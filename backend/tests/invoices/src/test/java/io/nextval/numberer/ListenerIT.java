@@ -44,7 +44,7 @@ final class ListenerIT {
     void create() throws SQLException {
         POSTGRES.execute(
                 "DROP TABLE IF EXISTS invoice",
-                "CREATE TABLE invoice (id int PRIMARY KEY, code text)",
+                "CREATE TABLE invoice (id int PRIMARY KEY, code text, " + Lab.KEY + ")",
                 "INSERT INTO invoice SELECT generate_series(1, " + INVOICES + ")");
         cluster(SEQUENCE);
     }

@@ -5,7 +5,6 @@ import static io.nextval.numberer.Lab.awaitStates;
 import static io.nextval.numberer.Lab.cluster;
 import static io.nextval.numberer.Lab.execute;
 import static io.nextval.numberer.Lab.number;
-import static io.nextval.numberer.Lab.statement;
 import static io.nextval.numberer.PostgresServers.url;
 import static io.nextval.testkit.Sql.rows;
 
@@ -58,7 +57,9 @@ final class PostgresDrillIT {
             servers.start("first", primary, "");
             execute(
                     url(primary),
-                    "CREATE TABLE invoice (id bigint PRIMARY KEY, document text, code text UNIQUE)");
+                    "CREATE TABLE invoice (id bigint PRIMARY KEY, document text, code text UNIQUE, "
+                            + Lab.KEY
+                            + ")");
             servers.startStandby("behind", primary, standby, " -c recovery_min_apply_delay=2s");
             servers.startPgpool(address, primary, standby);
             assertThat(rows(url(address), "SELECT current_setting('port')"))
@@ -101,13 +102,11 @@ final class PostgresDrillIT {
         servers.run("pg_ctl promote -w -D promoted");
 
         execute(url(address), "INSERT INTO invoice VALUES (302, 'new 302'), (303, 'new 303')");
+        awaitStates("settled|307");
         issue(306, 306);
-        execute(url(address), statement(lab.awaitLogged("invoice 301 is held"), "the database"));
-        cluster(statement(lab.awaitLogged("invoice 302 is held"), "Nextval"));
-        cluster(statement(lab.awaitLogged("invoice 303 is held"), "Nextval"));
         awaitStates("settled|308");
         assertThat(rows(url(address), "SELECT code FROM invoice WHERE id > 300 ORDER BY id"))
-                .containsExactly("INV-301", "INV-307", "INV-308", "INV-306");
+                .containsExactly("INV-301", "INV-306", "INV-307", "INV-308");
     }
 
     private void startInstance() throws SQLException {

@@ -90,7 +90,9 @@ final class RealTablesIT {
         String url = "jdbc:h2:mem:" + mode + ";DB_CLOSE_DELAY=-1;MODE=" + mode;
         execute(
                 url,
-                "CREATE TABLE invoice (id int PRIMARY KEY, code varchar(20))",
+                "CREATE TABLE invoice (id int PRIMARY KEY, code varchar(20), "
+                        + Engines.key(Engine.H2)
+                        + ")",
                 "INSERT INTO invoice VALUES (1, 'OLD-1'), (2, ''), (3, NULL)");
         cluster(SEQUENCE);
         DocumentNumberer numberer = lab.start(lab.invoices(url).placeholder(""));
@@ -270,9 +272,13 @@ final class RealTablesIT {
     void anExpressionIsTheIdOfACompositeKey(Engine engine, String id) throws Exception {
         String url =
                 ENGINES.create(
-                        engine, "shop int, line int, code varchar(20), PRIMARY KEY (shop, line)");
+                        engine,
+                        "shop int, line int, code varchar(20), nextval_key char(36), PRIMARY KEY (shop, line)");
         cluster(SEQUENCE);
-        execute(url, "INSERT INTO invoice VALUES (1, 1, NULL), (1, 2, NULL)");
+        execute(
+                url,
+                "INSERT INTO invoice VALUES (1, 1, NULL, '%s'), (1, 2, NULL, '%s')"
+                        .formatted(FIRST, SECOND));
         assertThat(
                         number(
                                 lab.start(

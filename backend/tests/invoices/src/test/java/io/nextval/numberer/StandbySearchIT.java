@@ -68,7 +68,7 @@ final class StandbySearchIT {
                 new JdbcColumns(
                                 "invoice", "id", null, "code", null, null, null, false, null,
                                 "1 = 1", "1 = 1", null, null)
-                        .describe(connections, new SequenceName("", "inv"), null),
+                        .describe(connections, new SequenceName("", "inv")),
                 sequence -> "");
     }
 

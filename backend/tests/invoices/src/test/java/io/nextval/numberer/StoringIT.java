@@ -95,7 +95,7 @@ final class StoringIT {
     void create() throws SQLException {
         POSTGRES.execute(
                 "DROP TABLE IF EXISTS invoice, commits",
-                "CREATE TABLE invoice (id int PRIMARY KEY, code text)");
+                "CREATE TABLE invoice (id int PRIMARY KEY, code text, " + Lab.KEY + ")");
         cluster(SEQUENCE);
     }
 
@@ -124,7 +124,7 @@ final class StoringIT {
 
     /** A search, a locking read and an update, even if the series ignores case. */
     @Test
-    void aPolledInvoiceWithAKeyTakesThreeStatementsAndNoTransaction() throws Exception {
+    void aPolledInvoiceTakesThreeStatementsAndNoTransaction() throws Exception {
         POSTGRES.execute(
                 "CREATE COLLATION anycase (provider = icu, locale = '@colStrength=secondary', deterministic = false)",
                 "ALTER TABLE invoice ADD document uuid DEFAULT gen_random_uuid(), ADD shop text COLLATE anycase DEFAULT 'acme'");
@@ -252,7 +252,7 @@ final class StoringIT {
     void rowsWithoutAUsableIdAreRefusedAlone() throws SQLException {
         POSTGRES.execute(
                 "DROP TABLE invoice",
-                "CREATE TABLE invoice (id numeric, code text)",
+                "CREATE TABLE invoice (id numeric, code text, " + Lab.KEY + ")",
                 "INSERT INTO invoice VALUES (NULL), (0.5), (1), (1), (2)");
         assertThat(number(lab.start(lab.invoices(POSTGRES.url())), 2)).isEqualTo("INV-1");
         lab.awaitLogged("invoice null cannot be numbered");

@@ -103,6 +103,7 @@ final class TouchColumnIT {
         execute(url, "INSERT INTO invoice (id) VALUES (2)");
         lab.start(lab.invoices(url).touchColumn("updated_at").searchInterval(OFTEN));
         Lab.awaitStates("settled|2");
+        cluster("SELECT forget('inv', 2)");
         execute(url, "UPDATE invoice SET code = NULL, updated_at = NULL WHERE id = 2");
 
         execute(url, statement(lab.awaitLogged("invoice 2 is held"), "the database"));

@@ -47,7 +47,9 @@ final class WaitingDocumentsIT {
     void create() throws SQLException {
         POSTGRES.execute(
                 "DROP TABLE IF EXISTS invoice CASCADE",
-                "CREATE TABLE invoice (id int PRIMARY KEY, day date DEFAULT '2026-05-04', tenant text DEFAULT 'a', status text DEFAULT 'posted', code text)");
+                "CREATE TABLE invoice (id int PRIMARY KEY, day date DEFAULT '2026-05-04', tenant text DEFAULT 'a', status text DEFAULT 'posted', code text, "
+                        + Lab.KEY
+                        + ")");
     }
 
     private DocumentNumberer.Builder dated() {
@@ -82,7 +84,7 @@ final class WaitingDocumentsIT {
                                 .searchInterval(OFTEN));
         numberer.committed(1);
 
-        assertThat(number(numberer, 3)).isEqualTo("INV-2");
+        assertThat(number(numberer, 3)).isEqualTo("INV-1");
         assertThat(lab.awaitLogged("invoice 1 cannot be numbered")).contains("row-level security");
         assertThat(lab.awaitLogged("invoice 2 still waits")).contains("policy");
         assertThat(meters().waiting()).isEqualTo(2);
@@ -220,13 +222,11 @@ final class WaitingDocumentsIT {
         assertThat(Duration.ofNanos(fastest)).isLessThan(Duration.ofSeconds(1));
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void aTriggerSeesTheNumbersInTheirOrderAlthoughARowIsLocked(boolean hasKey)
-            throws SQLException {
+    @Test
+    void aTriggerSeesTheNumbersInTheirOrderAlthoughARowIsLocked() throws SQLException {
         cluster("CREATE SEQUENCE inv WITH ACCOUNTS");
         POSTGRES.execute(
-                "ALTER TABLE invoice ADD chained bool, ADD uid uuid DEFAULT gen_random_uuid()",
+                "ALTER TABLE invoice ADD chained bool",
                 """
                 CREATE OR REPLACE FUNCTION chain() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
                     NEW.chained := NEW.code = '1' OR EXISTS (SELECT FROM invoice WHERE code::int = NEW.code::int - 1);
@@ -238,8 +238,7 @@ final class WaitingDocumentsIT {
         try (Connection application = DriverManager.getConnection(POSTGRES.url());
                 Statement lock = application.createStatement()) {
             lock.execute("BEGIN; SELECT FROM invoice WHERE id = 2 FOR KEY SHARE");
-            assertThat(number(lab.start(hasKey ? builder.keyColumn("uid") : builder), 4))
-                    .isEqualTo("3");
+            assertThat(number(lab.start(builder), 4)).isEqualTo("3");
         }
 
         awaitRows(

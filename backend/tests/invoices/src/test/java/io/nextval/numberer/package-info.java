@@ -1,6 +1,6 @@
 /**
  * Numbering after the commit on real databases: its evidence, its order and its listener. {@code
- * NumberingSimulationTest} combines the same events at random.
+ * KeyedSimulationTest} combines the same events at random.
  */
 @NullMarked
 package io.nextval.numberer;

@@ -177,7 +177,6 @@ final class ManualTest {
                         "internals/tests.md",
                         "internals/harnesses.md",
                         "internals/numbering.md",
-                        "internals/inferred-keys.md",
                         "internals/raft.md")) {
             assertThat(matches(CLASS, prose(DOCS.resolve(page))))
                     .as(page)

@@ -46,7 +46,6 @@ public final class Triggers {
      * The triggers of a schema that matter to one table.
      *
      * @param guard that of the number's column; null if there is none, or the user may not see it
-     * @param hasOthers whether the table has a trigger of the application
      * @param takeover that of the guard's sequence; null if none is recorded
      * @param checksNumbers whether a trigger stands in for the unique index of the numbers
      * @param siblings the guards of other tables, by the table as SQL
@@ -55,7 +54,6 @@ public final class Triggers {
      */
     public record Found(
             @Nullable Guard guard,
-            boolean hasOthers,
             @Nullable TakeoverRecord takeover,
             boolean checksNumbers,
             Map<String, Guard> siblings,
@@ -101,7 +99,6 @@ public final class Triggers {
         Trigger takeover = own(all, Guard.Role.TAKEOVER);
         return new Found(
                 own,
-                all.stream().anyMatch(each -> each.isOwn && Guard.in(each.source) == null),
                 takeover == null ? null : TakeoverRecord.in(takeover.source),
                 own(all, Guard.Role.UNIQUE) != null
                         || (own(all, Guard.Role.STRICT) != null

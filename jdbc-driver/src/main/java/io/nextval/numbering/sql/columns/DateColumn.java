@@ -16,9 +16,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
-import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.TimeUnit;
 
 /** A table's dates as days in the time zone of its sequence. Thread-safe. */
 public final class DateColumn {
@@ -29,9 +27,6 @@ public final class DateColumn {
     private static final LocalDate FIRST_DAY = LocalDate.of(1, 1, 1);
     private static final LocalDate LAST_DAY = LocalDate.of(9999, 12, 31);
 
-    /** The days of one instant in any two zones differ by less. */
-    private static final int MARGIN_DAYS = 3;
-
     private final TableDescription table;
     private final Column column;
 
@@ -39,9 +34,6 @@ public final class DateColumn {
     private final @Nullable DateType type;
 
     private volatile @Nullable ZoneId zone;
-
-    /** A condition, and the dates for its parameters. */
-    public record Condition(String sql, List<LocalDate> dates) {}
 
     public DateColumn(TableDescription table, Column column) {
         this.table = table;
@@ -108,34 +100,6 @@ public final class DateColumn {
     public String lackOfZone() {
         return "the sequence has no time zone that tells its day. With the zone of your business in place of UTC, run in Nextval: ALTER SEQUENCE %s TIME ZONE 'UTC'"
                 .formatted(table.sequence().readable());
-    }
-
-    /** Selects the rows of these days. Of timestamps, it also selects the days around them. */
-    public Condition around(LocalDate first, LocalDate last) {
-        String between = column.sql() + " BETWEEN ? AND ?";
-        if (!hasInstants()) {
-            return new Condition(between, List.of(first, last));
-        }
-        LocalDate from = first.minusDays(MARGIN_DAYS);
-        LocalDate to = last.plusDays(MARGIN_DAYS);
-        if (from.isBefore(FIRST_DAY) || to.isAfter(LAST_DAY)) {
-            return new Condition(TableDescription.ALL, List.of());
-        } else if (type == null || !type.form().isOfSqlite()) {
-            return new Condition(between, List.of(from, to));
-        }
-        long start = TimeUnit.DAYS.toSeconds(from.toEpochDay());
-        long end = TimeUnit.DAYS.toSeconds(to.toEpochDay());
-        return new Condition(
-                "(%1$s BETWEEN '%2$s' AND '%3$s' OR %1$s BETWEEN %4$s AND %5$s OR %1$s BETWEEN %4$s000 AND %5$s000 OR %1$s BETWEEN %6$s AND %7$s)"
-                        .formatted(
-                                column.sql(),
-                                from,
-                                to,
-                                start,
-                                end,
-                                StoredDates.JULIAN_DAY_OF_1970 + from.toEpochDay(),
-                                StoredDates.JULIAN_DAY_OF_1970 + to.toEpochDay()),
-                List.of());
     }
 
     /**

@@ -34,8 +34,38 @@ public enum KeyType {
             Pattern.compile(
                     "(?=[^a-f]*$|[^A-F]*$)\\p{XDigit}{8}(-?)(?:\\p{XDigit}{4}\\1){3}\\p{XDigit}{12}");
 
-    /** Returns null for a column that cannot hold a UUID. */
+    /** The SQLSTATE for a table without its key column. */
+    public static final String MISSING = "42703";
+
+    private static SQLException missing(String table, String column, SQLException cause) {
+        return new SQLException(
+                "the table %s has no key column %s, which says which document each row is. Run nextval attach --apply to add it, or name the column that has a UUID for each row. If the table has been numbered without one, follow docs/reference/attach.md#add-the-key-to-a-numbered-table"
+                        .formatted(table, column),
+                MISSING,
+                cause);
+    }
+
+    /**
+     * Returns null for a column that cannot hold a UUID.
+     *
+     * @throws SQLException {@link #MISSING} if the table lacks the column
+     */
     public static @Nullable KeyType of(Connection connection, String table, String column)
+            throws SQLException {
+        try {
+            return probe(connection, table, column);
+        } catch (SQLException e) {
+            // SQLite reports no SQLSTATE.
+            boolean isMissing =
+                    String.valueOf(e.getSQLState()).matches("42703|42S22|42122|42X04|S0022")
+                            || String.valueOf(e.getMessage())
+                                    .matches(
+                                            "(?s).*(no such column|Invalid column name|ORA-00904).*");
+            throw isMissing ? missing(table, column, e) : e;
+        }
+    }
+
+    private static @Nullable KeyType probe(Connection connection, String table, String column)
             throws SQLException {
         String sql = "SELECT " + column + " FROM " + table + " WHERE 1 = 0";
         try (Statement statement = connection.createStatement();

@@ -20,7 +20,8 @@ import java.util.stream.Stream;
  * @param name for messages
  * @param id a unique column
  * @param ids returns the id with a text; null if there can be none
- * @param key the column with each row's UUID; null if there is none
+ * @param key the column with each row's UUID; null if there is none, and the table is then only
+ *     read
  * @param placeholder the literal that stands for no number, beside NULL; null if there is none
  * @param date a plain column if the numbering sets it
  * @param touch null if no column gets the current time with the number
@@ -28,6 +29,8 @@ import java.util.stream.Stream;
  * @param when the condition for a final document
  * @param visible the condition for a final document that the application can see
  * @param orderBy what tells the age of the documents of one date
+ * @param connectionTenant the tenant whose connections lead to the table; null unless each tenant
+ *     has its own
  * @param warnings about weaknesses of the description, each with its remedy
  */
 public record TableDescription(
@@ -48,10 +51,13 @@ public record TableDescription(
         String when,
         String visible,
         String orderBy,
-        Naming naming,
+        @Nullable Object connectionTenant,
         List<String> warnings) {
     /** A condition that all rows fulfil. */
     public static final String ALL = "1 = 1";
+
+    /** The key column that {@code nextval attach} adds, unless the user names another. */
+    public static final String DEFAULT_KEY = "nextval_key";
 
     /** A column, or an expression with one value for each row. */
     public record Column(String sql, ColumnType type) {
@@ -66,22 +72,6 @@ public record TableDescription(
      * @param zone applies if the column has no offset
      */
     public record Touch(String sql, ZoneId zone) {}
-
-    /**
-     * The parts of the table's name in keys, for as long as no numbered row shows that name.
-     *
-     * @param table with the column of the number
-     * @param legacyTable the same as driver 0.4.0 has it
-     * @param database the name that the user has configured; null if there is none
-     * @param tenant whose connections lead to the table; null unless each tenant has its own
-     */
-    public record Naming(
-            String table, String legacyTable, @Nullable String database, @Nullable Object tenant) {
-        /** Whether a user's name for a database keeps the parts of a key apart. */
-        public static boolean isDatabaseName(String name) {
-            return name.matches("[\\w.-]{1,63}");
-        }
-    }
 
     /** Returns a placeholder as a literal of standard SQL. */
     public static String placeholder(String value, boolean isText) {
@@ -117,7 +107,7 @@ public record TableDescription(
                 when,
                 visible,
                 orderBy,
-                new Naming(naming.table, naming.legacyTable, naming.database, of),
+                of,
                 warnings);
     }
 

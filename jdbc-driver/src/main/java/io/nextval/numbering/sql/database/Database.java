@@ -98,7 +98,7 @@ public final class Database {
             boolean keeps =
                     product.equals("PostgreSQL")
                             && (isolation == Connection.TRANSACTION_READ_COMMITTED
-                                    || table.naming().tenant() != null);
+                                    || table.connectionTenant() != null);
             known = new Traits(product, !keeps);
             traits = known;
         }

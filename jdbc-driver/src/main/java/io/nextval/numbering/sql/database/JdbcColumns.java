@@ -10,7 +10,6 @@ import io.nextval.numbering.sql.columns.DateType;
 import io.nextval.numbering.sql.columns.KeyType;
 import io.nextval.numbering.sql.columns.TableDescription;
 import io.nextval.numbering.sql.columns.TableDescription.Column;
-import io.nextval.numbering.sql.columns.TableDescription.Naming;
 import io.nextval.numbering.sql.columns.TableDescription.Touch;
 import io.nextval.numbering.sql.columns.ValueType;
 
@@ -88,13 +87,8 @@ public record JdbcColumns(
         return isolation;
     }
 
-    /**
-     * Checks the table and its columns.
-     *
-     * @param database the name that the user has configured; null if there is none
-     */
-    public TableDescription describe(
-            Connections connections, SequenceName sequence, @Nullable String database)
+    /** Checks the table and its columns. */
+    public TableDescription describe(Connections connections, SequenceName sequence)
             throws SQLException {
         Probes probes = new Probes(connections, table);
         String product =
@@ -110,7 +104,7 @@ public record JdbcColumns(
         List<String> warnings = new ArrayList<>();
         Column dates = date == null ? null : dates(date, new DateTypes(probes, product), warnings);
         String order = orderBy != null ? orderBy : defaultOrder(probes, types.id, dates, warnings);
-        String inKeys = table + '.' + number;
+
         TableDescription description =
                 new TableDescription(
                         table,
@@ -129,7 +123,6 @@ public record JdbcColumns(
                                 : new Touch(
                                         touch, requireNonNullElse(timestampZone, ZoneOffset.UTC)),
                         new Shape(
-                                key != null,
                                 storesText,
                                 series != null,
                                 date == null
@@ -139,7 +132,7 @@ public record JdbcColumns(
                         escaped.apply(when),
                         TableDescription.ALL,
                         escaped.apply(order),
-                        new Naming(inKeys, inKeys, database, null),
+                        null,
                         warnings);
         TouchColumn unused = TouchColumn.of(description, probes);
         return description;

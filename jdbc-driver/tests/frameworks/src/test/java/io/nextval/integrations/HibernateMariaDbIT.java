@@ -113,7 +113,7 @@ final class HibernateMariaDbIT {
         Sql.execute(NEXTVAL, "CREATE SEQUENCE bills PER YEAR FORMAT '{YY}-{N}' WITH ACCOUNTS");
         Sql.execute(
                 MARIADB.url(),
-                "CREATE TABLE bill (id char(8) PRIMARY KEY, day date, code char(12))",
+                "CREATE TABLE bill (id char(8) PRIMARY KEY, day date, code char(12), nextval_key char(36) DEFAULT (uuid()) INVISIBLE)",
                 "INSERT INTO bill VALUES ('a', '2026-05-02', NULL), ('b', '2026-05-01', NULL)");
         try (DocumentNumberer bills =
                 DocumentNumberer.of(pool, "bill", "id", "code")

@@ -83,11 +83,6 @@ public final class Attachment {
         if (request.notifies() && !(target.dialect() instanceof PostgresDialect)) {
             throw TargetTable.refusal(
                     table, "only PostgreSQL has notifications. Leave out --notify");
-        } else if (request.switches() && !target.hasKeyColumn()) {
-            throw TargetTable.refusal(
-                    table,
-                    "it has no column %s yet, so no instance can use it. Run the command without --switch first"
-                            .formatted(target.keySql()));
         }
         return target;
     }
@@ -146,7 +141,7 @@ public final class Attachment {
         return conclude(applies);
     }
 
-    private void plan(CounterComparison comparison) throws SQLException {
+    private void plan(CounterComparison comparison) throws SQLException, InterruptedException {
         for (int i = 0; i < targets.size(); i++) {
             RowCounts counts = comparison.numbers().counts(i);
             TargetTable target = targets.get(i);

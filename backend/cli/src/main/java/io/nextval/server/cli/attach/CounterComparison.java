@@ -309,6 +309,7 @@ public final class CounterComparison implements AutoCloseable {
                 }
                 return;
             }
+            counts.summarized += account.isSummarized() ? 1 : 0;
             counts.hasInferredKeys |= account.hasInferredKey();
             UUID key = RowKey.uuidOf(account.key());
             // A summarized range shows only its last key.

@@ -47,15 +47,20 @@ record Counters(Session cluster, SequenceName sequence, SequenceDefinition defin
     record Position(String series, int period, long last, long forgotten) {}
 
     /** The account of one number, or a range. Its ends are ranks. */
-    record Entry(long first, long last, boolean isSkipped, String reason, String key) {
+    record Entry(
+            long first,
+            long last,
+            boolean isSkipped,
+            boolean isSummarized,
+            String reason,
+            String key) {
         /** Whether its numbers are those of an earlier system, or of nobody. */
         boolean isOld() {
             return isSkipped || reason.equals(NumberRef.TAKEN_REASON);
         }
 
         boolean hasInferredKey() {
-            RowKey parsed = RowKey.parse(key);
-            return parsed != null && !parsed.name().equals(RowKey.KEYED);
+            return RowKey.inferred(key) != null;
         }
     }
 
@@ -192,8 +197,8 @@ record Counters(Session cluster, SequenceName sequence, SequenceDefinition defin
         List<RowKey> keys = new ArrayList<>();
         String sql = "SELECT key FROM nextval.numbers" + OF_SEQUENCE + condition;
         for (List<String> row : cluster.rows(sql + " LIMIT " + COUNTERS_PAGE, names())) {
-            RowKey key = RowKey.parse(row.get(0));
-            if (key != null && !key.name().equals(RowKey.KEYED)) {
+            RowKey key = RowKey.inferred(row.get(0));
+            if (key != null) {
                 keys.add(key);
             }
         }
@@ -243,7 +248,12 @@ record Counters(Session cluster, SequenceName sequence, SequenceDefinition defin
                 long last = rank(Long.parseLong(row.get(1)));
                 page.add(
                         new Entry(
-                                first, last, row.get(2).equals("skipped"), row.get(3), row.get(4)));
+                                first,
+                                last,
+                                row.get(2).equals("skipped"),
+                                row.get(2).equals("summarized"),
+                                row.get(3),
+                                row.get(4)));
             }
             isComplete = page.size() < ACCOUNTS_PAGE;
         }

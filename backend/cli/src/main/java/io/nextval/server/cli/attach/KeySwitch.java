@@ -2,19 +2,125 @@ package io.nextval.server.cli.attach;
 
 import io.nextval.numbering.Document;
 import io.nextval.numbering.DocumentTable;
+import io.nextval.numbering.DocumentTable.Change;
+import io.nextval.numbering.Log;
 import io.nextval.numbering.RowKey;
+import io.nextval.numbering.ledger.AccountCalls;
+import io.nextval.numbering.ledger.Connector;
 import io.nextval.numbering.sql.SqlTable;
+import io.nextval.numbering.sql.columns.Literals;
+import io.nextval.numbering.sql.columns.TableDescription;
+import io.nextval.server.cli.migration.KeylessDraws;
+
+import org.jspecify.annotations.Nullable;
 
 import java.sql.SQLException;
-import java.time.Duration;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 
-/** The switch of a table that is being numbered without a key column. Stateless. */
+/** Gives keys to a table that an earlier release has numbered without a key column. One thread. */
 final class KeySwitch {
-    private static final long POLL_MILLIS = 200;
+    /**
+     * The numbering of an earlier release stores or voids a number within this time of its draw.
+     */
+    private static final long QUIET_MILLIS = 10_000;
 
-    private KeySwitch() {}
+    private static final int NAMED_MAX = 20;
+
+    private final TargetTable target;
+    private final SqlTable rows;
+    private final KeylessDraws draws;
+
+    private KeySwitch(TargetTable target, SqlTable rows, KeylessDraws draws) {
+        this.target = target;
+        this.rows = rows;
+        this.draws = draws;
+    }
+
+    /** Finds the rows that have drawn already, and reports those in doubt. It only reads. */
+    static KeySwitch inspect(
+            TargetTable target,
+            Connector cluster,
+            @Nullable ZoneId zone,
+            RowCounts counts,
+            Findings findings)
+            throws SQLException, InterruptedException {
+        SqlTable rows = target.keyedRows();
+        rows.useZone(zone);
+        AccountCalls accounts = new AccountCalls(cluster, new Log(findings.doubts::add));
+        KeylessDraws draws =
+                KeylessDraws.read(target.described(), rows, accounts, counts.summarized);
+        if (draws.latestAgeMillis() < QUIET_MILLIS) {
+            Thread.sleep(QUIET_MILLIS - draws.latestAgeMillis());
+            draws = KeylessDraws.read(target.described(), rows, accounts, counts.summarized);
+        }
+        if (draws.latestAgeMillis() < QUIET_MILLIS) {
+            findings.harms.add(
+                    "a numbering of a release before 0.9.0 still draws for this table, and could give a row a second number. Stop or upgrade every instance, and run the command again");
+        }
+        KeySwitch found = new KeySwitch(target, rows, draws);
+        found.report(findings);
+        return found;
+    }
+
+    private void report(Findings findings) {
+        if (!draws.certain().isEmpty()) {
+            findings.notes.add(
+                    "rows that have drawn their numbers already: %d. --apply stores these numbers, and the numbering announces the open ones"
+                            .formatted(draws.certain().size()));
+        }
+        if (!draws.doubts().isEmpty()) {
+            findings.doubts.add(
+                    "rows that may have drawn a number already, and so get no key: %d. Give a row that has had no number its key with: UPDATE %s SET %s = %s WHERE %s = ID. Then run the command again"
+                            .formatted(
+                                    draws.doubts().size(),
+                                    target.table(),
+                                    target.keySql(),
+                                    target.newKey(),
+                                    target.columns().id()));
+        }
+        draws.doubts().entrySet().stream()
+                .limit(NAMED_MAX)
+                .forEach(
+                        each ->
+                                findings.doubts.add(
+                                        "id " + each.getKey() + ": " + each.getValue()));
+    }
+
+    /** The condition for the rows that may get a key. */
+    String withoutDraw() {
+        String ids =
+                draws.ids().stream()
+                        .map(
+                                id ->
+                                        Literals.id(
+                                                id,
+                                                rows.description().id().type(),
+                                                rows.database().knownProduct()))
+                        .collect(Collectors.joining(", "));
+        return ids.isEmpty()
+                ? TableDescription.ALL
+                : target.columns().id() + " NOT IN (" + ids + ")";
+    }
+
+    /** Stores the numbers that rows have certainly drawn. Their accounts stay as they are. */
+    void storeNumbers(Findings findings) throws SQLException {
+        for (Change change : draws.certain()) {
+            String problem = "the row is locked, or has changed";
+            try {
+                if (rows.store(List.of(change)).containsKey(change.before().id())) {
+                    continue;
+                }
+            } catch (DocumentTable.RowRefusal e) {
+                problem = target.described().database().words(e);
+            }
+            findings.doubts.add(
+                    "id %s has drawn %s, which cannot be stored: %s. Remove the cause, and run the command again"
+                            .formatted(change.before().id(), change.after().number(), problem));
+        }
+    }
 
     /** Finds a table whose only numbers were drawn, but have not been stored yet. */
     static boolean hasOpenNumber(TargetTable target, Counters counters) throws SQLException {
@@ -44,7 +150,7 @@ final class KeySwitch {
                         || target.hasRow(key + " IS NOT NULL"))) {
             throw TargetTable.refusal(
                     target.described(),
-                    "it is being numbered without a key column, and can switch only to a new one, but %1$s is in use. Name a key-column that does not exist yet. If every instance already has key-column = %1$s, add --switch"
+                    "it is being numbered without a key column, and can switch only to a new one, but %1$s is in use. Name a key-column that does not exist yet. If no numbering of a release before 0.9.0 runs any more, add --switch"
                             .formatted(key));
         }
         return Migration.ofColumn(target);
@@ -54,22 +160,8 @@ final class KeySwitch {
         return List.of(
                 "1. Add the column %s, without a default.%s"
                         .formatted(target.keySql(), hasColumn ? " This is done." : ""),
-                "2. Give every instance that numbers this table release 0.6.0 or later, and key-column = %s."
+                "2. Upgrade every instance that numbers this table, with the key column %s."
                         .formatted(target.keySql()),
-                "3. When no other instance runs any more, run this command again with --apply --switch.");
-    }
-
-    /** Returns how many due rows still lack a key when the patience ends. */
-    static String awaitRowsWithoutKey(TargetTable target, Duration patience)
-            throws SQLException, InterruptedException {
-        String rows = target.description().lacksNumber() + " AND " + target.isFinal();
-        rows += " AND " + target.dialect().lacksKey(target.key(), target.keySql());
-        long begin = System.nanoTime();
-        String left = target.count(rows);
-        while (!left.equals("0") && System.nanoTime() - begin < patience.toNanos()) {
-            Thread.sleep(POLL_MILLIS);
-            left = target.count(rows);
-        }
-        return left;
+                "3. When no instance of a release before 0.9.0 runs any more, run this command again with --apply --switch.");
     }
 }

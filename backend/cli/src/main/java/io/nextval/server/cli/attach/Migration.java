@@ -3,6 +3,7 @@ package io.nextval.server.cli.attach;
 import io.nextval.numbering.sql.catalog.Guard;
 import io.nextval.numbering.sql.catalog.TableCatalog.Field;
 import io.nextval.numbering.sql.catalog.TakeoverRecord;
+import io.nextval.numbering.sql.columns.TableDescription;
 import io.nextval.sql.model.Numbering;
 
 import org.jspecify.annotations.Nullable;
@@ -33,12 +34,14 @@ final class Migration {
      * What a table is to have.
      *
      * @param hasInferredKeys whether a due row without a key may have drawn its number already
+     * @param getsKey the condition under which a row without a number gets a key; null if none does
      * @param keepsEarlier whether the triggers of an earlier release stay as they are
      * @param takeover null to record none
      */
     record Aim(
             Numbering numbering,
             boolean hasInferredKeys,
+            @Nullable String getsKey,
             boolean notifies,
             boolean isStrict,
             boolean keepsEarlier,
@@ -76,7 +79,9 @@ final class Migration {
         changesScope = steps.addAll(triggers.guard()) && !triggers.keepScope();
         steps.addAll(triggers.notifier(aim.notifies));
         addDefault(sharesKey);
-        addKeys(aim.hasInferredKeys);
+        if (aim.getsKey != null) {
+            addKeys(aim.getsKey);
+        }
 
         Indexes indexes = new Indexes(target, names, findings);
         indexes.ofKey(sharesKey);
@@ -164,13 +169,13 @@ final class Migration {
         }
     }
 
-    private void addKeys(boolean hasInferredKeys) throws SQLException {
+    private void addKeys(String getsKey) throws SQLException {
         String condition = target.description().lacksNumber();
         if (target.hasScope()) {
             condition += " AND (" + target.columns().where() + ")";
         }
-        if (hasInferredKeys) {
-            condition += " AND CASE WHEN " + target.columns().when() + " THEN 1 ELSE 0 END = 0";
+        if (!getsKey.equals(TableDescription.ALL)) {
+            condition += " AND " + getsKey;
         }
         String lacksKey = dialect.lacksKey(target.key(), target.keySql());
         // Until the guard exists, the application can add such rows.
@@ -186,8 +191,8 @@ final class Migration {
                 update.append(", %1$s = %1$s".formatted(dialect.quoted(kept.name())));
             }
         }
-        String purpose = hasInferredKeys ? "Only the drafts" : "Only the rows without a number";
-        purpose += " get keys. With --apply, the command updates them in small batches.";
+        String purpose =
+                "Only the rows without a number get keys. With --apply, the command updates them in small batches.";
         steps.add(new Step.Keys(purpose, update.toString(), condition, lacksKey));
     }
 

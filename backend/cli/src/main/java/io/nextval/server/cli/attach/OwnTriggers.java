@@ -53,7 +53,7 @@ final class OwnTriggers {
         boolean isKept =
                 guards.stream().anyMatch(each -> each.source().contains("keeps its sequence"))
                         && guards.stream().noneMatch(each -> each.source().contains(FILLS_KEYS));
-        this.rules = new GuardRules(target, target.hasScope() && !hasInferredKeys && !isKept);
+        this.rules = new GuardRules(target, target.hasScope() && (hasInferredKeys || !isKept));
     }
 
     /** Drops the triggers that the table has, and those that it will have after the steps. */

@@ -1,5 +1,6 @@
 package io.nextval.server.cli.attach;
 
+import io.nextval.numbering.ledger.Connector;
 import io.nextval.server.cli.tables.InvoiceTable;
 
 import org.jspecify.annotations.Nullable;
@@ -12,8 +13,9 @@ import java.util.List;
  * The options of one run of {@code nextval attach}.
  *
  * @param tables all of one sequence
+ * @param cluster opens further connections to the cluster
  * @param sequenceOptions clauses of CREATE SEQUENCE; null if there are none
- * @param switches the user's statement that every instance of the numbering has the key column
+ * @param switches the user's statement that no numbering of a release before 0.9.0 runs
  * @param isStrict whether the guard must refuse other numbers; null to leave that as it is
  * @param accepted the findings that do not stop the run
  * @param takesOverAgain whether the numbers that others have given since a takeover become old
@@ -21,6 +23,7 @@ import java.util.List;
  */
 public record Request(
         List<Table> tables,
+        Connector cluster,
         @Nullable String sequenceOptions,
         boolean applies,
         boolean switches,

@@ -24,6 +24,9 @@ final class RowCounts {
     /** Whether a row has a number that was drawn under an inferred key. */
     boolean hasInferredKeys;
 
+    /** The rows whose numbers are summarized. */
+    long summarized;
+
     /** Whether a row has a number that was drawn under its own key. */
     boolean hasDrawn;
 

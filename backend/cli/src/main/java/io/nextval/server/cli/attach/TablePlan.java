@@ -3,6 +3,7 @@ package io.nextval.server.cli.attach;
 import io.nextval.numbering.sql.SqlTable;
 import io.nextval.numbering.sql.catalog.Guard;
 import io.nextval.numbering.sql.catalog.TakeoverRecord;
+import io.nextval.numbering.sql.columns.TableDescription;
 import io.nextval.server.cli.tables.InvoiceTable;
 import io.nextval.sql.model.Numbering;
 
@@ -12,7 +13,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -45,6 +45,9 @@ final class TablePlan {
     private final Privileges privileges;
     private final Migration migration;
 
+    /** Null unless this run gives keys to a table that was numbered without them. */
+    private final @Nullable KeySwitch keySwitch;
+
     private final List<String> states = new ArrayList<>();
     private final List<String> summary = new ArrayList<>();
     private boolean claimsOtherRows;
@@ -57,7 +60,7 @@ final class TablePlan {
             Counters counters,
             RowCounts counts,
             Report report)
-            throws SQLException {
+            throws SQLException, InterruptedException {
         this.request = request;
         this.files = files;
         this.target = target;
@@ -67,9 +70,10 @@ final class TablePlan {
         this.report = report;
         privileges = new Privileges(target);
         isInferred =
-                request.switches()
-                        || counts.hasInferredKeys
-                        || (sequence.exists() && KeySwitch.hasOpenNumber(target, counters));
+                counts.hasInferredKeys
+                        || (sequence.exists()
+                                && (request.switches()
+                                        || KeySwitch.hasOpenNumber(target, counters)));
         wasStrict =
                 new OwnTriggers(target, new NameAllocator(target), isInferred)
                         .has(Guard.Role.STRICT);
@@ -81,6 +85,11 @@ final class TablePlan {
                                 ? wasStrict || counters.hasDrawn()
                                 : target.guard() != null && counts.hasDrawn);
         beginsSwitch = isInferred && !request.switches() && !isGuardedWithKey();
+        keySwitch =
+                request.switches() && sequence.exists()
+                        ? KeySwitch.inspect(
+                                target, request.cluster(), sequence.zone(), counts, findings)
+                        : null;
         migration =
                 beginsSwitch
                         ? KeySwitch.firstStep(target)
@@ -97,8 +106,12 @@ final class TablePlan {
         }
         Numbering numbering = sequence.definition().numbering();
         boolean keepsEarlier = privileges.preventNewTriggers(request.applies());
+        String getsKey =
+                keySwitch != null
+                        ? keySwitch.withoutDraw()
+                        : isInferred ? null : TableDescription.ALL;
         return new Migration.Aim(
-                numbering, isInferred, request.notifies(), isStrict, keepsEarlier, record);
+                numbering, isInferred, getsKey, request.notifies(), isStrict, keepsEarlier, record);
     }
 
     TargetTable target() {
@@ -327,6 +340,9 @@ final class TablePlan {
     }
 
     void migrate() throws SQLException, InterruptedException {
+        if (keySwitch != null) {
+            keySwitch.storeNumbers(findings);
+        }
         apply("Applying the migration", migration.steps());
     }
 
@@ -357,14 +373,19 @@ final class TablePlan {
             }
         }
         findings.doubts.addAll(warnings(true));
-        Duration patience = isInferred ? request.patience() : Duration.ZERO;
-        String left = KeySwitch.awaitRowsWithoutKey(target, patience);
+        String left =
+                target.count(
+                        target.description().lacksNumber()
+                                + " AND "
+                                + target.isFinal()
+                                + " AND "
+                                + target.dialect().lacksKey(target.key(), target.keySql()));
         if (!left.equals("0")) {
             findings.doubts.add(
                     "due rows without a key: "
                             + left
-                            + (isInferred
-                                    ? ". Do not give them one, because they may have drawn their numbers already. Let the numbering finish them, see nextval number --held, and run this command again"
+                            + (isInferred && keySwitch == null
+                                    ? ". They may have drawn their numbers already. When no numbering of a release before 0.9.0 runs any more, run this command with --switch"
                                     : ". Check their ids, and run the command again"));
         }
     }

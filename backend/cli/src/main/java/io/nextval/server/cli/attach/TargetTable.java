@@ -53,7 +53,7 @@ record TargetTable(
         Map<String, String> otherScopes,
         String keySql,
         Field key) {
-    static final String DEFAULT_KEY = "nextval_key";
+    static final String DEFAULT_KEY = TableDescription.DEFAULT_KEY;
 
     private static final Pattern LENGTH = Pattern.compile("\\((\\d{1,9})\\)");
 

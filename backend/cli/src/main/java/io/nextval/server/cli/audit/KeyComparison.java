@@ -9,6 +9,7 @@ import io.nextval.server.cli.documents.NumberedDocument;
 import io.nextval.server.cli.documents.ranges.RangeKeys;
 import io.nextval.server.cli.documents.ranges.SummarizedRange;
 import io.nextval.server.cli.documents.source.DescribedTable;
+import io.nextval.server.cli.migration.TableNames;
 import io.nextval.sql.model.Days;
 
 import java.io.IOException;
@@ -94,7 +95,7 @@ final class KeyComparison {
         for (NumberedDocument row : range.documents().toList()) {
             if (row.table() != NumberedDocument.EXPORT && askedForNames.add(row.table())) {
                 try {
-                    tables.table(row).possibleNames().forEach(known::addPossibleName);
+                    TableNames.possible(tables.table(row).table()).forEach(known::addPossibleName);
                 } catch (IOException e) {
                     throw new UncheckedIOException(e);
                 }

@@ -3,6 +3,7 @@ package io.nextval.server.cli.number;
 import io.nextval.numbering.Document;
 import io.nextval.numbering.SqlStates;
 import io.nextval.numbering.sql.SqlTable;
+import io.nextval.numbering.sql.columns.KeyType;
 import io.nextval.numbering.sql.columns.TableDescription;
 import io.nextval.server.cli.tables.InvoiceTable;
 import io.nextval.server.config.StartupException;
@@ -20,6 +21,11 @@ record CheckedTable(SqlTable rows, @Nullable Channels channels) {
 
     /** Checks the table and its columns. */
     static CheckedTable of(InvoiceTable table, DatabasePool pool) throws SQLException {
+        if (table.columns().key() == null) {
+            throw new SQLException(
+                    "its description has no key-column, which says which document each row is. Run nextval attach --apply --write-table-file FILE to add it. If the table has been numbered without one, follow docs/reference/attach.md#add-the-key-to-a-numbered-table",
+                    KeyType.MISSING);
+        }
         TableDescription description = table.describe(pool);
         return new CheckedTable(
                 new SqlTable(pool, description, description.shape()::createStatement),

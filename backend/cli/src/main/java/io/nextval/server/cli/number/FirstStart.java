@@ -1,6 +1,5 @@
 package io.nextval.server.cli.number;
 
-import io.nextval.numbering.Log;
 import io.nextval.numbering.SequenceName;
 import io.nextval.numbering.sql.SqlTable;
 import io.nextval.server.cli.attach.CounterComparison;
@@ -25,11 +24,7 @@ final class FirstStart {
 
     private FirstStart() {}
 
-    /**
-     * Warns of counters that would give a number again.
-     *
-     * @throws StartupException instead, if the table has a key column
-     */
+    /** Refuses counters that would give a number again. */
     static void check(Resources resources, InvoiceTable table, SqlTable rows) {
         List<String> warnings;
         try (Connection cluster = resources.cluster().open()) {
@@ -42,12 +37,10 @@ final class FirstStart {
         } catch (SQLException e) {
             return; // The numbering meets the same error, and knows whether to wait.
         }
-        if (!warnings.isEmpty() && rows.shape().hasKey()) {
+        if (!warnings.isEmpty()) {
             throw new StartupException(
                     StartupException.EXIT_USAGE, "cannot number " + table + ": " + warnings.get(0));
         }
-        warnings.forEach(
-                warning -> Resources.LOG.warn("{}", Log.oneLine(Resources.about(table, warning))));
     }
 
     private static boolean hasDrawn(Connection cluster, SequenceName sequence) throws SQLException {

@@ -134,7 +134,6 @@ public record Jobs(Resources resources, Duration patience, Streams streams) {
         Numberer numberer =
                 run.add(
                         checked.rows(),
-                        resources.inference(checked.rows()),
                         document -> {
                             checked.announce(document);
                             completed.incrementAndGet();

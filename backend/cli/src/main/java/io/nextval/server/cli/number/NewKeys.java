@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
 
-/** Replaces the keys of rows that have no number, in a table with a key column. */
+/** Replaces the keys of rows that have no number. */
 record NewKeys(TableDescription table) {
 
     /** The statements around a change that the guard trigger would refuse. */

@@ -1,6 +1,5 @@
 package io.nextval.server.cli.number;
 
-import io.nextval.numbering.inferred.InferredKeys;
 import io.nextval.numbering.numberer.Backlog.Summary;
 import io.nextval.numbering.numberer.Numberer;
 import io.nextval.numbering.workers.Workers;
@@ -108,16 +107,13 @@ public final class NumberService {
         Numberer numberer =
                 workers.number(
                         checked.rows(),
-                        InferredKeys.of(checked.rows(), workers.accounts()),
                         document -> {
                             checked.announce(document);
                             table.announced.incrementAndGet();
                         },
                         pause,
                         resources.log(table.described));
-        if (hasTrigger) {
-            numberer.stayReady();
-        }
+
         if (channels != null) {
             listeners
                     .computeIfAbsent(channels.pool(), this::listen)

@@ -48,7 +48,7 @@ record Rehearsal(
         RehearsedLedger ledger = new RehearsedLedger(resources.ledger(), forecast);
         Log quiet = new Log(message -> Resources.LOG.debug("rehearsal: {}", message));
         SingleRun run = new SingleRun(ledger);
-        Numberer numberer = run.add(table, resources.inference(rows), null, quiet);
+        Numberer numberer = run.add(table, null, quiet);
         run.run(patience, false);
         Summary rest = SingleRun.rest(described, numberer);
         if (numberer.isFailing()) {
@@ -70,7 +70,7 @@ record Rehearsal(
      * a real draw shows such a key.
      */
     boolean mayMissHolds(Connector cluster) throws SQLException {
-        if (drawn == 0 || !rows.shape().hasKey()) {
+        if (drawn == 0) {
             return false;
         }
         try (Connection connection = cluster.open()) {

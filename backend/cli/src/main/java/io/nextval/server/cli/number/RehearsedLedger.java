@@ -23,15 +23,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * A ledger that reads the cluster, but draws, settles and voids nothing. A known key gets the
- * number of its account, and a new one the number that {@link Forecast} expects. For one thread.
+ * A ledger that reads the cluster, but draws and settles nothing. A known key gets the number of
+ * its account, and a new one the number that {@link Forecast} expects. For one thread.
  */
 final class RehearsedLedger implements Ledger {
     private final Ledger ledger;
     private final Forecast forecast;
-
-    /** A pass looks up the accounts of its last draw, to learn their dates. */
-    private final List<Account> lastDrawn = new ArrayList<>();
 
     /** By series and key, so that a second row with the same UUID finds its key known. */
     private final Map<List<String>, Account> keyed = new HashMap<>();
@@ -56,7 +53,7 @@ final class RehearsedLedger implements Ledger {
         Map<List<String>, Account> known = new HashMap<>();
         ledger.ofKeys(sequence, series, calls.stream().map(Call::key).toList(), false)
                 .forEach(account -> known.put(List.of(account.series(), account.key()), account));
-        lastDrawn.clear();
+
         List<Drawn> outcomes = new ArrayList<>();
         for (Call call : calls) {
             List<String> key = List.of(call.seriesOrEmpty(), call.key());
@@ -72,11 +69,7 @@ final class RehearsedLedger implements Ledger {
     private Drawn drawNew(SequenceName sequence, boolean asText, Call call) throws SQLException {
         try {
             Account account = forecast.next(sequence, asText, call);
-            if (RowKey.uuidOf(call.key()) == null) {
-                lastDrawn.add(account);
-            } else {
-                keyed.put(List.of(call.seriesOrEmpty(), call.key()), account);
-            }
+            keyed.put(List.of(call.seriesOrEmpty(), call.key()), account);
             newCount++;
             return new Drawn(account.value(asText), true, null);
         } catch (SQLException e) {
@@ -88,20 +81,27 @@ final class RehearsedLedger implements Ledger {
     }
 
     @Override
-    public long end(List<NumberRef> numbers, @Nullable String reason) {
+    public long settle(List<NumberRef> numbers) {
         return 0;
     }
 
-    /** Open numbers on rows that have them are no part of a rehearsal. */
+    /** Only the open numbers with inferred keys are part of a rehearsal, because they hold rows. */
     @Override
-    public void open(SequenceName sequence, AccountCalls.Pages pages) {}
+    public void open(SequenceName sequence, AccountCalls.Pages pages) throws SQLException {
+        ledger.open(
+                sequence,
+                page ->
+                        pages.accept(
+                                page.stream()
+                                        .filter(each -> RowKey.inferred(each.key()) != null)
+                                        .toList()));
+    }
 
     @Override
     public List<Account> ofKeys(
             SequenceName sequence, Set<String> series, List<String> keys, boolean openOnly)
             throws SQLException {
         List<Account> found = new ArrayList<>(ledger.ofKeys(sequence, series, keys, openOnly));
-        lastDrawn.stream().filter(account -> keys.contains(account.key())).forEach(found::add);
         for (String each : series) {
             keys.stream()
                     .map(key -> keyed.get(List.of(each, key)))

@@ -16,7 +16,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.function.BooleanSupplier;
 
 /** A table that keeps its new numbers in memory, and changes no row. For one thread. */
 final class RehearsedTable implements DocumentTable {
@@ -55,7 +54,7 @@ final class RehearsedTable implements DocumentTable {
     }
 
     @Override
-    public Map<Object, String> store(List<Change> changes, BooleanSupplier isInTime) {
+    public Map<Object, String> store(List<Change> changes) {
         Map<Object, String> stored = new HashMap<>();
         for (Change change : changes) {
             stored.put(

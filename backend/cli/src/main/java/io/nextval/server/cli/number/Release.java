@@ -1,10 +1,6 @@
 package io.nextval.server.cli.number;
 
 import io.nextval.numbering.Document;
-import io.nextval.numbering.DocumentTable;
-import io.nextval.numbering.RowKey;
-import io.nextval.numbering.ledger.KeyedDraws.Call;
-import io.nextval.numbering.ledger.KeyedDraws.Drawn;
 import io.nextval.numbering.sql.SqlTable;
 import io.nextval.server.cli.number.RehearsedTable.HeldRow;
 import io.nextval.server.cli.tables.InvoiceTable;
@@ -48,9 +44,7 @@ public record Release(Resources resources, InvoiceTable table, Streams streams) 
                     decision == Decision.SAME
                             ? storeEarlier(
                                     rehearsal.rows(), Objects.requireNonNull(held.hold().earlier()))
-                            : held.row().key() == null
-                                    ? drawNew(rehearsal.rows(), held)
-                                    : replaceKey(rehearsal.rows(), held.row()));
+                            : replaceKey(rehearsal.rows(), held.row()));
         }
     }
 
@@ -64,18 +58,15 @@ public record Release(Resources resources, InvoiceTable table, Streams streams) 
                     rehearsal.mayMissHolds(resources.cluster())
                             ? Rehearsal.MISSED_HOLDS
                             : "it is not held; --held lists the rows that are");
-        } else if (decision == Decision.NEW && held.row().key() != null) {
-            if (new NewKeys(rehearsal.rows().description()).areIds()) {
-                throw refusal(
-                        id,
-                        "its key is its id, to which other rows may refer. Store the document under a new id with the application, and delete this row");
-            }
-        } else if (held.hold().release() == null
-                && (decision == Decision.NEW || held.hold().earlier() == null)) {
+        } else if (decision == Decision.SAME
+                ? held.hold().earlier() == null
+                : !held.hold().endsWithNewKey()) {
             throw refusal(id, held.hold().reason());
-        } else if (decision == Decision.SAME && held.hold().earlier() == null) {
+        } else if (decision == Decision.NEW
+                && new NewKeys(rehearsal.rows().description()).areIds()) {
             throw refusal(
-                    id, "the cluster does not know its earlier number: " + held.hold().reason());
+                    id,
+                    "its key is its id, to which other rows may refer. Store the document under a new id with the application, and delete this row");
         }
         return held;
     }
@@ -109,22 +100,5 @@ public record Release(Resources resources, InvoiceTable table, Streams streams) 
         }
         return "%s %s has the new key %s in place of %s. The next search of the numbering gives it a new number; if no numbering runs, run nextval number --once."
                 .formatted(table.name(), row.id(), key, row.key());
-    }
-
-    private String drawNew(DocumentTable rows, HeldRow held) throws SQLException {
-        Document row = held.row();
-        RowKey key = Objects.requireNonNull(held.hold().release());
-        Call call = new Call(key.text(), row.series(), Objects.toString(row.date(), null));
-        Drawn drawn =
-                resources
-                        .draws()
-                        .draw(rows.sequence(), rows.shape().storesText(), List.of(call), false, 0)
-                        .get(0);
-        SQLException refusal = drawn.refusal();
-        if (refusal != null) {
-            throw refusal;
-        }
-        return "%s %s gets the new number %s. The next search of the numbering stores and announces it; if no numbering runs, run nextval number --once."
-                .formatted(table.name(), row.id(), drawn.value());
     }
 }

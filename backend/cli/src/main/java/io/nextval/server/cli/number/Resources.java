@@ -4,16 +4,12 @@ import static java.util.Objects.requireNonNull;
 
 import io.nextval.jdbc.NextvalDriver;
 import io.nextval.numbering.Log;
-import io.nextval.numbering.inferred.InferredKeys;
 import io.nextval.numbering.ledger.AccountCalls;
 import io.nextval.numbering.ledger.ClusterLedger;
 import io.nextval.numbering.ledger.Connector;
 import io.nextval.numbering.ledger.KeyedDraws;
 import io.nextval.numbering.ledger.Ledger;
 import io.nextval.numbering.ledger.UrlConnector;
-import io.nextval.numbering.numberer.KeySource;
-import io.nextval.numbering.numberer.Numberer;
-import io.nextval.numbering.sql.SqlTable;
 import io.nextval.server.cli.connect.SourceDatabase;
 import io.nextval.server.cli.connect.Target;
 import io.nextval.server.cli.tables.InvoiceTable;
@@ -26,7 +22,6 @@ import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 
 /** The cluster, the databases and the log that the tables of one command share. Thread-safe. */
 public final class Resources implements AutoCloseable {
@@ -63,15 +58,7 @@ public final class Resources implements AutoCloseable {
     }
 
     Ledger ledger() {
-        return new ClusterLedger(new AccountCalls(cluster, log), draws());
-    }
-
-    Function<Numberer.Parts, KeySource> inference(SqlTable table) {
-        return InferredKeys.of(table, new AccountCalls(cluster, log));
-    }
-
-    KeyedDraws draws() {
-        return new KeyedDraws(cluster, log);
+        return new ClusterLedger(new AccountCalls(cluster, log), new KeyedDraws(cluster, log));
     }
 
     DatabasePool pool(InvoiceTable table) {

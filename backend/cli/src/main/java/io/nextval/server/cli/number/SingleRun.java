@@ -4,7 +4,6 @@ import io.nextval.numbering.DocumentTable;
 import io.nextval.numbering.Log;
 import io.nextval.numbering.ledger.Ledger;
 import io.nextval.numbering.numberer.Backlog.Summary;
-import io.nextval.numbering.numberer.KeySource;
 import io.nextval.numbering.numberer.Numberer;
 import io.nextval.server.cli.tables.InvoiceTable;
 import io.nextval.server.config.StartupException;
@@ -15,7 +14,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 
 /**
  * Runs the numbering of some tables on the caller's thread, for the rows that are due now. The
@@ -37,15 +35,12 @@ final class SingleRun {
     }
 
     /** Adds a table, and returns its numberer, which has the outcome after {@link #run}. */
-    Numberer add(
-            DocumentTable table,
-            Function<Numberer.Parts, KeySource> inference,
-            Numberer.@Nullable Listener listener,
-            Log log) {
+    Numberer add(DocumentTable table, Numberer.@Nullable Listener listener, Log log) {
+
         // Announcing goes first, because the queue of announcements has a limit.
         Numberer.Host host =
                 new Numberer.Host(tasks.scheduler(false), tasks.scheduler(true), () -> numberers);
-        Numberer numberer = new Numberer(table, inference, ledger, listener, log, host, INTERVAL);
+        Numberer numberer = new Numberer(table, ledger, listener, log, host, INTERVAL);
         numberers.add(numberer);
         return numberer;
     }

@@ -112,7 +112,7 @@ public final class TableOptions {
             names = "--database-name",
             paramLabel = "NAME",
             description =
-                    "Name of --database in idempotency keys. Only a copy that is used beside its original needs one.")
+                    "Name that --database had while the table was numbered without a key column, if you have set one.")
     private @Nullable String databaseName;
 
     /** A file may be a pipe, so it is read once. */

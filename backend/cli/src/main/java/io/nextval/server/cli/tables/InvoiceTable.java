@@ -22,7 +22,7 @@ import java.util.Set;
  *
  * @param sequence always has a schema
  * @param columns the table, its columns, the condition for a final row and the order, as SQL
- * @param databaseName the database's name in keys; null if the numbered rows show it
+ * @param databaseName the database's name in inferred keys; null if the user has set none
  */
 public record InvoiceTable(
         SourceDatabase database,
@@ -76,7 +76,7 @@ public record InvoiceTable(
      */
     public TableDescription describe(Connections connections) throws SQLException {
         try {
-            TableDescription table = columns.describe(connections, sequenceName(), databaseName);
+            TableDescription table = columns.describe(connections, sequenceName());
             refuseQuotedSeries(connections);
             return table;
         } catch (SQLException e) {

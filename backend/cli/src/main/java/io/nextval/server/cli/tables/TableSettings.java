@@ -3,7 +3,6 @@ package io.nextval.server.cli.tables;
 import static java.util.Objects.requireNonNullElse;
 
 import io.nextval.numbering.sql.columns.TableDescription;
-import io.nextval.numbering.sql.columns.TableDescription.Naming;
 import io.nextval.numbering.sql.database.JdbcColumns;
 import io.nextval.server.cli.connect.SourceDatabase;
 import io.nextval.server.config.StartupException;
@@ -94,7 +93,7 @@ public record TableSettings(Map<TableKey, String> values, @Nullable Path file) {
     public InvoiceTable table(String schema, Login login) {
         requireUrl(required(TableKey.DATABASE), remedy -> bad(TableKey.DATABASE, remedy));
         String databaseName = optional(TableKey.DATABASE_NAME);
-        if (databaseName != null && !Naming.isDatabaseName(databaseName)) {
+        if (databaseName != null && !databaseName.matches("[\\w.-]{1,63}")) {
             throw bad(
                     TableKey.DATABASE_NAME,
                     "write 1 to 63 letters, digits, dots, hyphens or underscores");

@@ -34,7 +34,10 @@ record Invoices(Nextval nextval, Postgres postgres) {
                             + table
                             + " (order_id text PRIMARY KEY, tenant int, n bigint, issued_on date DEFAULT '"
                             + LocalDate.now(ZoneOffset.UTC)
-                            + "', UNIQUE (n, tenant))");
+                            + "', UNIQUE (n, tenant)"
+                            + (table.equals("numbered")
+                                    ? ", nextval_key uuid DEFAULT gen_random_uuid() UNIQUE)"
+                                    : ")"));
         }
         nextval.createInvoiceNumbers("numbered", true);
         nextval.createInvoiceNumbers("drawn", true);

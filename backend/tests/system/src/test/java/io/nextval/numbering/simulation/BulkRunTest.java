@@ -107,7 +107,6 @@ final class BulkRunTest implements FaultyProcess.Surroundings {
         Numberer numberer =
                 new Numberer(
                         new KeyedTable(process, database, "invoice", 0),
-                        KeyedWorld::noInference,
                         new KeyedLedger(process, new StateMachine(time, 0), time),
                         document ->
                                 time.sleep(

@@ -8,29 +8,17 @@ import io.nextval.numbering.ledger.KeyedDraws.Call;
 import io.nextval.numbering.ledger.KeyedDraws.Drawn;
 import io.nextval.numbering.ledger.Ledger;
 
-import org.jspecify.annotations.Nullable;
-
 import java.sql.SQLException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 
-/** One process's connection to the {@link StateMachine}. It fails the run if the process voids. */
+/** One process's connection to the {@link StateMachine}. */
 record KeyedLedger(FaultyProcess process, StateMachine cluster, VirtualTime time)
         implements Ledger {
     @Override
     public Sequence describe(SequenceName name) throws SQLException {
-        return process.callCluster(
-                "describe",
-                () ->
-                        new Sequence(
-                                name,
-                                false,
-                                true,
-                                List.of(StateMachine.FORMAT),
-                                null,
-                                null,
-                                false));
+        return process.callCluster("describe", () -> new Sequence(name, false, null, false));
     }
 
     @Override
@@ -48,10 +36,7 @@ record KeyedLedger(FaultyProcess process, StateMachine cluster, VirtualTime time
     }
 
     @Override
-    public long end(List<NumberRef> numbers, @Nullable String reason) throws SQLException {
-        if (reason != null) {
-            time.fail(new AssertionError("3: the numbering voids " + numbers));
-        }
+    public long settle(List<NumberRef> numbers) throws SQLException {
         return process.callCluster(
                 "settle " + numbers.stream().map(NumberRef::text).toList(),
                 () -> numbers.stream().filter(number -> cluster.end(number, null)).count());

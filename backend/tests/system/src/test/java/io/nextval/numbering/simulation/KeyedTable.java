@@ -14,7 +14,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -27,12 +26,12 @@ record KeyedTable(FaultyProcess process, KeyedDatabase database, String name, lo
         implements DocumentTable {
     @Override
     public SequenceName sequence() {
-        return StateMachineLedger.SEQUENCE;
+        return StateMachine.SEQUENCE;
     }
 
     @Override
     public Shape shape() {
-        return new Shape(true, true, true, Dates.GIVEN);
+        return new Shape(true, true, Dates.GIVEN);
     }
 
     @Override
@@ -120,8 +119,7 @@ record KeyedTable(FaultyProcess process, KeyedDatabase database, String name, lo
     }
 
     @Override
-    public Map<Object, String> store(List<Change> changes, BooleanSupplier isInTime)
-            throws SQLException {
+    public Map<Object, String> store(List<Change> changes) throws SQLException {
         return process.callDatabase(
                 "store "
                         + changes.stream()

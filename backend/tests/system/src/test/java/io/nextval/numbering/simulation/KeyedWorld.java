@@ -5,7 +5,6 @@ import io.nextval.numbering.DocumentTable;
 import io.nextval.numbering.Log;
 import io.nextval.numbering.NumberRef;
 import io.nextval.numbering.ledger.Account;
-import io.nextval.numbering.numberer.KeySource;
 import io.nextval.numbering.numberer.Numberer;
 import io.nextval.numbering.simulation.KeyedDatabase.Place;
 import io.nextval.numbering.simulation.KeyedDatabase.Row;
@@ -264,7 +263,6 @@ final class KeyedWorld implements FaultyProcess.Surroundings {
         Numberer numberer =
                 new Numberer(
                         tables.apply(new KeyedTable(process, database, table, lagNanos)),
-                        KeyedWorld::noInference,
                         new KeyedLedger(process, cluster, time),
                         document -> listen(process, database, table, document),
                         new Log(message -> logged(process, table, message, warnings)),
@@ -272,12 +270,6 @@ final class KeyedWorld implements FaultyProcess.Surroundings {
                         Duration.ofNanos(INTERVAL));
         nodes.add(new Node(process, database, table, numberer, warnings));
         numberer.start();
-    }
-
-    /** Fails the run, because every row of this model has a key. */
-    @SuppressWarnings("DoNotCallSuggester")
-    static KeySource noInference(Numberer.Parts parts) {
-        throw new AssertionError(parts.table().name() + " has keys, but uses the inference");
     }
 
     private void listen(
@@ -466,8 +458,7 @@ final class KeyedWorld implements FaultyProcess.Surroundings {
                 }
             } else if (owner == null && voiding.find() && random.nextBoolean()) {
                 NumberRef number =
-                        NumberRef.ofKey(
-                                StateMachineLedger.SEQUENCE, row.series(), voiding.group(1));
+                        NumberRef.ofKey(StateMachine.SEQUENCE, row.series(), voiding.group(1));
                 counts.merge(
                         "voided by the operator",
                         cluster.end(number, "redated") ? 1L : 0,

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static java.util.Objects.requireNonNull;
 
 import io.nextval.numbering.NumberRef;
+import io.nextval.numbering.SequenceName;
 import io.nextval.numbering.ledger.Account;
 import io.nextval.numbering.ledger.KeyedDraws.Call;
 import io.nextval.numbering.ledger.KeyedDraws.Drawn;
-import io.nextval.numbering.ledger.Range;
 import io.nextval.rules.Per;
 import io.nextval.server.command.Batch;
 import io.nextval.server.command.Command;
@@ -17,7 +17,6 @@ import io.nextval.server.command.EndDocumentsCommand;
 import io.nextval.server.command.NumberForCommand;
 import io.nextval.server.command.SetQuotaCommand;
 import io.nextval.server.command.value.CounterChoice;
-import io.nextval.server.command.value.Summary;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.Requests;
 import io.nextval.server.state.sequences.commands.DueSummaries;
@@ -45,9 +44,10 @@ import java.util.stream.StreamSupport;
 
 /** The real state machine of one group, with one sequence. Its texts name their series. */
 final class StateMachine {
-    static final String FORMAT = "{series}-{YY}-{N}";
+    private static final String FORMAT = "{series}-{YY}-{N}";
 
-    private static final String NAME = StateMachineLedger.SEQUENCE.name();
+    static final SequenceName SEQUENCE = new SequenceName("public", "invoices");
+    private static final String NAME = SEQUENCE.name();
     private static final Numbering NUMBERING = new Numbering(true, Per.YEAR, 1, "", FORMAT);
     private static final long START_MILLIS = 1_800_000_000_000L;
 
@@ -59,8 +59,6 @@ final class StateMachine {
     /** The accounts that ranges have replaced, as they were. */
     private final List<Account> summarized = new ArrayList<>();
 
-    private List<Range> ranges = List.of();
-    private boolean hasDrawnSummarizedKey;
     private long calls;
     private @Nullable List<Account> accounts;
 
@@ -117,8 +115,6 @@ final class StateMachine {
         }
         Answer.Coded coded = (Answer.Coded) answer;
         if (coded.value().increment() != 0) {
-            hasDrawnSummarizedKey |=
-                    summarized.stream().anyMatch(it -> it.key().equals(call.key()));
             accounts = null;
         }
         return new Drawn(coded.code(), coded.value().increment() != 0, null);
@@ -150,10 +146,6 @@ final class StateMachine {
                 .isNotInstanceOf(Answer.Rejected.class);
     }
 
-    boolean hasDrawnSummarizedKey() {
-        return hasDrawnSummarizedKey;
-    }
-
     boolean summarizes() {
         return summarizeAfterSeconds > 0;
     }
@@ -172,11 +164,6 @@ final class StateMachine {
 
     List<Account> summarized() {
         return summarized;
-    }
-
-    List<Range> ranges() {
-        List<Account> unused = accounts();
-        return ranges;
     }
 
     /** Also those that are summarized by now. */
@@ -201,16 +188,12 @@ final class StateMachine {
         List<Account> all = accounts;
         if (all == null) {
             List<Account> read = new ArrayList<>();
-            List<Range> found = new ArrayList<>();
+
             state.sequenceList()
                     .counters(each -> true)
-                    .forEach(
-                            list ->
-                                    list.from(0)
-                                            .forEachRemaining(
-                                                    counter -> add(counter, read, found)));
+                    .forEach(list -> list.from(0).forEachRemaining(counter -> add(counter, read)));
             read.sort(Comparator.comparing(Account::series).thenComparing(Account::number));
-            ranges = found;
+
             all = read;
             accounts = all;
         }
@@ -237,54 +220,9 @@ final class StateMachine {
                 .toList();
     }
 
-    /** As {@link #select}, with a range as the view shows it. */
-    List<Account> selectWithRanges(Predicate<Account> condition) {
-        Stream<Account> ofRanges =
-                ranges().stream()
-                        .map(
-                                it ->
-                                        new Account(
-                                                it.sequence(),
-                                                it.series(),
-                                                it.periodStart(),
-                                                it.first(),
-                                                it.code(),
-                                                "",
-                                                "",
-                                                "summarized",
-                                                it.drawnMillis(),
-                                                0));
-        return Stream.concat(select(condition).stream(), ofRanges.filter(condition)).toList();
-    }
-
-    private static Range range(CounterInfo counter, io.nextval.server.state.view.Account account) {
-        Summary summary = requireNonNull(account.summary());
-        return new Range(
-                StateMachineLedger.SEQUENCE,
-                counter.series(),
-                Days.text(counter.periodStart()),
-                account.number(),
-                account.last(),
-                (int) (account.last() - account.number() + 1),
-                requireNonNull(
-                        NUMBERING.codeIfKnown(
-                                counter.series(),
-                                counter.periodStart(),
-                                Days.NONE,
-                                account.number())),
-                new Range.Dates(
-                        Days.date(summary.firstDay()),
-                        Days.date(summary.lastDay()),
-                        summary.dateDigest()),
-                requireNonNull(summary.keyDigest()),
-                summary.lastKey(),
-                account.drawnMillis());
-    }
-
-    private static void add(CounterInfo counter, List<Account> all, List<Range> ranges) {
+    private static void add(CounterInfo counter, List<Account> all) {
         AccountList list = counter.accounts();
         if (list != null) {
-            list.summaries().forEachRemaining(account -> ranges.add(range(counter, account)));
             StreamSupport.stream(
                             Spliterators.spliteratorUnknownSize(
                                     list.between(Long.MIN_VALUE, Long.MAX_VALUE, false, false), 0),
@@ -294,7 +232,7 @@ final class StateMachine {
                             account ->
                                     all.add(
                                             new Account(
-                                                    StateMachineLedger.SEQUENCE,
+                                                    SEQUENCE,
                                                     counter.series(),
                                                     Days.text(counter.periodStart()),
                                                     account.number(),

@@ -96,7 +96,6 @@ final class TwoDatabasesTest implements FaultyProcess.Surroundings {
         Numberer numberer =
                 new Numberer(
                         new KeyedTable(process, database, "invoice", 0),
-                        KeyedWorld::noInference,
                         new KeyedLedger(process, cluster, time),
                         null,
                         new Log(message -> log.add(message)),

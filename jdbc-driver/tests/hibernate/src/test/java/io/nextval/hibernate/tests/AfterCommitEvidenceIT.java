@@ -210,7 +210,7 @@ final class AfterCommitEvidenceIT {
     @Test
     void theRowsOfAnotherEntityInTheSameTableAreLeftAlone() throws SQLException {
         Shop.sql(
-                "CREATE TABLE paper (id bigint PRIMARY KEY, kind text, number bigint UNIQUE); INSERT INTO paper VALUES (1, 'quote')");
+                "CREATE TABLE paper (id bigint PRIMARY KEY, kind text, number bigint UNIQUE, nextval_key uuid DEFAULT gen_random_uuid() UNIQUE); INSERT INTO paper VALUES (1, 'quote')");
         Shop.cluster("CREATE SEQUENCE s WITH ACCOUNTS");
         assertThat(
                         numbered(
@@ -219,7 +219,7 @@ final class AfterCommitEvidenceIT {
                                         new Charge())
                                 .number)
                 .isOne();
-        assertThat(shop.logged).isEmpty();
+        assertThat(shop.logged).allMatch(line -> line.contains("has no guard trigger"));
     }
 
     @Entity(name = "Receipt")

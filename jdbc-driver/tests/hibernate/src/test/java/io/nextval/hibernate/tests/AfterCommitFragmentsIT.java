@@ -38,7 +38,7 @@ final class AfterCommitFragmentsIT {
     void createTables() throws SQLException {
         Shop.sql(
                 """
-                CREATE TABLE bill (id bigint PRIMARY KEY, code text, branch text, "isOld" boolean);
+                CREATE TABLE bill (id bigint PRIMARY KEY, code text, branch text, "isOld" boolean, nextval_key uuid DEFAULT gen_random_uuid() UNIQUE);
                 INSERT INTO bill VALUES (1, NULL, 'n', false), (2, NULL, 's', true), (3, NULL, 's', false);
                 CREATE TABLE review (id bigint, bill_id bigint, office text);
                 INSERT INTO review VALUES (7, 2, 'x'), (8, 3, 'y');
@@ -131,7 +131,8 @@ final class AfterCommitFragmentsIT {
 
     @Test
     void theFragmentsOfASuperclassReadItsTable() throws SQLException {
-        Shop.sql("CREATE TABLE deed AS SELECT id, code FROM bill");
+        Shop.sql(
+                "CREATE TABLE deed AS SELECT id, code, nextval_key FROM bill; ALTER TABLE deed ALTER nextval_key SET DEFAULT gen_random_uuid()");
         open(Base.class, Deed.class);
         awaitCodes("deed", "", "xs-1", "ys-1");
     }

@@ -24,6 +24,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.sql.SQLException;
 import java.util.List;
@@ -114,7 +116,7 @@ final class AfterCommitTablesIT {
     void startupChecksAKeyThatOnlyTheTableHas() throws SQLException {
         Map<String, Object> asItIs = Map.of(Orm.DDL, "none");
         assertThatThrownBy(() -> shop.open(Unmapped.class))
-                .hasStackTraceContaining("has no column uid")
+                .hasStackTraceContaining("has no key column uid")
                 .hasStackTraceContaining("nextval attach");
         Shop.sql("ALTER TABLE Bill ADD uid bigint");
         assertThatThrownBy(() -> shop.open(asItIs, Unmapped.class))
@@ -124,6 +126,34 @@ final class AfterCommitTablesIT {
         Shop.cluster("CREATE SEQUENCE IF NOT EXISTS s WITH ACCOUNTS");
         numbered(shop.open(asItIs, Unmapped.class), new Unmapped());
         assertThat(keys()).isEqualTo(rows("SELECT 'row@key:' || uid FROM Bill"));
+    }
+
+    @Entity(name = "Bill")
+    static class Plain {
+        @Id long id;
+
+        @NextvalSequence(value = "s", afterCommit = true)
+        @Nullable String code;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"create", "update"})
+    void aTableThatHibernateCreatesGetsTheKeyColumn(String action) throws SQLException {
+        numbered(shop.open(Map.of(Orm.DDL, action), Plain.class), new Plain());
+
+        assertThat(keys()).isEqualTo(rows("SELECT 'row@key:' || nextval_key FROM Bill"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"none", "validate", "update"})
+    void anExistingTableWithoutAKeyFailsTheStartAndGetsNoColumn(String action) throws SQLException {
+        Shop.sql(
+                "CREATE TABLE Bill (id bigint PRIMARY KEY, code varchar(255)); INSERT INTO Bill VALUES (1)");
+
+        assertThatThrownBy(() -> shop.open(Map.of(Orm.DDL, action), Plain.class))
+                .hasStackTraceContaining("has no key column nextval_key")
+                .hasStackTraceContaining("nextval attach");
+        assertThat(rows("SELECT * FROM Bill")).containsExactly("1|");
     }
 
     @Entity(name = "Bill")

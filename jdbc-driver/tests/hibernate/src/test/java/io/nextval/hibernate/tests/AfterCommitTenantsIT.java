@@ -101,7 +101,7 @@ final class AfterCommitTenantsIT {
             Shop.sql(
                     "CREATE SCHEMA "
                             + tenant
-                            + " CREATE TABLE InSchema (id bigint PRIMARY KEY, number bigint)");
+                            + " CREATE TABLE InSchema (id bigint PRIMARY KEY, number bigint, nextval_key uuid DEFAULT gen_random_uuid() UNIQUE)");
         }
         Shop.sql("INSERT INTO beta.InSchema VALUES (0)");
         SessionFactory factory = shop.open(SchemaPerTenant.settings(), InSchema.class);
@@ -118,7 +118,8 @@ final class AfterCommitTenantsIT {
 
     @Test
     void aRowsOwnTenantSelectsItsSequenceIfTenantsReachOneTable() throws SQLException {
-        Shop.sql("CREATE TABLE OnShard (id bigint PRIMARY KEY, tenant text, code text)");
+        Shop.sql(
+                "CREATE TABLE OnShard (id bigint PRIMARY KEY, tenant text, code text, nextval_key uuid DEFAULT gen_random_uuid() UNIQUE)");
         for (String tenant : List.of("acme", "beta")) {
             Shop.cluster(
                     "CREATE SEQUENCE t_%1$s FORMAT '%1$s-{N}' WITH ACCOUNTS".formatted(tenant));
@@ -134,7 +135,7 @@ final class AfterCommitTenantsIT {
     @Test
     void tenantsWithTheirOwnSchemasHaveOneNumbererForASharedTable() throws SQLException {
         Shop.sql(
-                "CREATE SCHEMA acme; CREATE SCHEMA beta; CREATE TABLE Shared (id bigint PRIMARY KEY, number bigint)");
+                "CREATE SCHEMA acme; CREATE SCHEMA beta; CREATE TABLE Shared (id bigint PRIMARY KEY, number bigint, nextval_key uuid DEFAULT gen_random_uuid() UNIQUE)");
         Shop.cluster("CREATE SEQUENCE s WITH ACCOUNTS");
         Map<String, Object> settings = new HashMap<>(SchemaPerTenant.settings());
         settings.put(Shop.INTERVAL, 1);

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Counts what {@link Announcements} has decided, and words it for the operator. Not thread-safe.
+ * Counts the decisions of {@link Announcements}, and reports them to the operator. Not thread-safe.
  */
 final class AnnouncementReport {
     private static final int GAPS_NAMED_MAX = 10;
@@ -85,7 +85,7 @@ final class AnnouncementReport {
                     lines,
                     Kind.ACTION,
                     awaited,
-                    "Check that the export is current. Open numbers that are on no document, and that the numbering stores if their rows still wait: %,d.");
+                    "Check that the export is current. It has no document for %,d of the open numbers. If a row still waits for such a number, the numbering stores it at its start.");
         } else {
             addCount(
                     lines,

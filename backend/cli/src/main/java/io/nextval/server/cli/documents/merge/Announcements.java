@@ -6,8 +6,8 @@ import io.nextval.server.cli.documents.DocumentJoin;
 import io.nextval.server.cli.documents.FirstAccounts;
 import io.nextval.server.cli.documents.KnownNames;
 import io.nextval.server.cli.documents.NumberedDocument;
-import io.nextval.server.cli.documents.source.TableKeys;
 import io.nextval.server.cli.documents.source.UnnumberedRows;
+import io.nextval.server.cli.migration.TableKeys;
 import io.nextval.server.state.view.Account;
 import io.nextval.sql.model.QualifiedName;
 

@@ -1,7 +1,5 @@
 package io.nextval.server.cli.documents.source;
 
-import io.nextval.numbering.inferred.SqlHistory;
-import io.nextval.numbering.inferred.TableHistory.Origin;
 import io.nextval.numbering.sql.SqlTable;
 import io.nextval.numbering.sql.catalog.TakeoverRecord;
 import io.nextval.numbering.sql.catalog.Triggers;
@@ -17,7 +15,6 @@ import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.ZoneId;
-import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 
@@ -109,23 +106,6 @@ public final class DescribedTable implements DocumentSource {
         SqlTable rows = new SqlTable(connections, table.describe(connections), sequence -> "");
         rows.useZone(zone);
         return rows;
-    }
-
-    /**
-     * Returns the names that the numbering gives this table while it has no numbers; null if the
-     * database refuses the locking read that this needs, as a standby or a read-only user does.
-     */
-    @Nullable Origin origin() throws IOException {
-        try (Connection connection = table.database().connect()) {
-            return new SqlHistory(open(connection)).origin();
-        } catch (SQLException e) {
-            return null;
-        }
-    }
-
-    /** Returns the names that the keys of its rows may have, if no account shows one. */
-    public List<String> possibleNames() throws IOException {
-        return TableKeys.freshNames(this);
     }
 
     private static Connections lent(Connection connection) {

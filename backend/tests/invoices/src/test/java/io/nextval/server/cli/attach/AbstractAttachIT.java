@@ -79,8 +79,8 @@ abstract class AbstractAttachIT extends AttachFixture {
 
         site.execute("UPDATE invoice SET issued_on = '2026-06-02'");
         String unused = site.apply(options, "--placeholder=DRAFT");
-        assertThat(site.run(0, "number", site.invoice("--dry-run", "--placeholder=DRAFT")))
-                .contains("has the key column nextval_key, but its description does not name it");
+        assertThat(site.run(2, "number", site.invoice("--dry-run", "--placeholder=DRAFT")))
+                .contains("has no key-column", "nextval attach");
     }
 
     @Test
@@ -389,11 +389,9 @@ abstract class AbstractAttachIT extends AttachFixture {
         site.execute(
                 INSERT
                         + "(1, 'acme', 'open', '2026-01-02', NULL), (2, 'acme', 'draft', '2026-01-02', NULL)");
-        site.run(0, "number", site.invoice(WHEN, "--once"));
+        site.drawWithoutKey(1, "acme", "2026-01-02", true);
         assertThat(site.run(2, "attach", site.invoice(WHEN, "--apply", "--key-column=uid")))
                 .contains("only to a new one");
-        assertThat(site.run(2, "attach", site.invoice(WHEN, "--apply", "--switch")))
-                .contains("without --switch first");
         for (int run = 0; run < 2; run++) {
             assertThat(
                             site.run(
@@ -408,15 +406,15 @@ abstract class AbstractAttachIT extends AttachFixture {
         String keyed = "SELECT id FROM invoice WHERE nextval_key IS NOT NULL ORDER BY id";
         assertThat(site.rows(keyed)).isEmpty();
 
-        assertThat(site.run(1, "attach", site.invoice(WHEN, "--apply", "--switch", "--timeout=1")))
-                .contains("due rows without a key: 1");
+        site.drawWithoutKey(3, "acme", "2026-01-02", false);
+        site.apply(WHEN, "--switch");
+        assertThat(site.rows("SELECT code FROM invoice WHERE id = 3"))
+                .containsExactly("INV-2026-2");
         site.execute(
                 "UPDATE invoice SET status = 'paid'",
                 INSERT + "(4, 'acme', 'open', '2026-01-02', NULL)");
-        site.run(1, "attach", site.invoice(WHEN, "--apply", "--timeout=1"));
         assertThat(site.rows(keyed)).containsExactly("2", "4");
         site.run(0, "number", "--table-file=" + site.file(), "--once");
-        site.apply(WHEN, "--switch");
         assertThat(site.codes())
                 .containsExactlyInAnyOrder("INV-2026-1", "INV-2026-2", "INV-2026-3", "INV-2026-4");
         assertThat(site.takenOver()).isEmpty();
@@ -448,7 +446,7 @@ abstract class AbstractAttachIT extends AttachFixture {
                         + " a, "
                         + rows
                         + " b");
-        assertThat(site.run(0, "number", site.invoice("--dry-run", WHEN)))
+        assertThat(site.run(0, "number", site.invoice("--dry-run", WHEN, "--key-column=uid")))
                 .contains(
                         "it ignores the rows whose tenant is NULL",
                         "every search reads all its rows");
@@ -456,7 +454,7 @@ abstract class AbstractAttachIT extends AttachFixture {
                 "DELETE FROM invoice WHERE id >= 1200",
                 "CREATE UNIQUE INDEX by_day ON invoice (issued_on, code)",
                 "CREATE VIEW shown AS SELECT * FROM invoice");
-        assertThat(site.run(0, "number", site.invoice("--dry-run", WHEN)))
+        assertThat(site.run(0, "number", site.invoice("--dry-run", WHEN, "--key-column=uid")))
                 .contains("rows that differ in issued_on may have the same number");
         site.apply(WHEN, "--key-column=other");
         assertThat(site.rows("SELECT count(DISTINCT other) FROM invoice")).containsExactly("1200");

@@ -7,11 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.nextval.numbering.sql.SqlTable;
-import io.nextval.numbering.sql.catalog.Triggers;
-import io.nextval.server.cli.connect.SourceDatabase;
-import io.nextval.server.cli.tables.InvoiceTable;
-import io.nextval.server.cli.tables.TableFile;
 import io.nextval.server.postgres.SharedPostgres;
 import io.nextval.testkit.Sql;
 
@@ -208,17 +203,6 @@ final class PostgresAttachIT extends AbstractFindingsIT {
                 .containsExactly("1", "1", "", "2");
         assertThat(site.run(0, "attach", "--table-file=" + site.file(), "--notify"))
                 .contains("The table lacks nothing");
-        InvoiceTable table =
-                TableFile.read(site.file())
-                        .table(
-                                "public",
-                                (url, user, file) ->
-                                        new SourceDatabase(url, null, null, List.of()));
-        try (Session session = Session.open(table.database())) {
-            SqlTable rows = TargetTable.rows(session, table);
-            assertThat(new Triggers(rows.database(), rows.description()).read().hasOthers())
-                    .isFalse();
-        }
         String without = site.run(0, "attach", "--table-file=" + site.file(), "--apply");
         site.runScript(section(without, "The way back"));
         assertThat(site.rows("SELECT count(*) FROM pg_trigger")).containsExactly("0");
@@ -244,7 +228,7 @@ final class PostgresAttachIT extends AbstractFindingsIT {
                 .contains("as the table's owner");
         site.apply(YEARLY);
         site.execute("ALTER TABLE invoice ENABLE ROW LEVEL SECURITY");
-        assertThat(clerk.run(0, "number", clerk.invoice("--dry-run")))
+        assertThat(clerk.run(0, "number", clerk.invoice("--dry-run", "--key-column=nextval_key")))
                 .contains("row-level security may hide rows");
     }
 }

@@ -82,6 +82,22 @@ record Site(String name, String database, String cluster, Path directory) {
         run(0, "number", "--table-file=" + file(), "--once");
     }
 
+    /**
+     * Draws for a row as a release before 0.9.0 does, and perhaps stores and settles the number.
+     */
+    void drawWithoutKey(int id, String tenant, String day, boolean completes) throws SQLException {
+        String arguments =
+                "'%s.invoices', series => '%s', key => 'invoice.code@shop:%d'"
+                        .formatted(name, tenant, id);
+        String code =
+                Sql.rows(cluster, "SELECT nextcode(%s, on_date => '%s')".formatted(arguments, day))
+                        .get(0);
+        if (completes) {
+            execute("UPDATE invoice SET code = '%s' WHERE id = %d".formatted(code, id));
+            Sql.execute(cluster, "SELECT settle(" + arguments + ")");
+        }
+    }
+
     /** Runs the audit of this table and of its siblings. */
     String audit(int exitCode, Site... siblings) {
         return run(

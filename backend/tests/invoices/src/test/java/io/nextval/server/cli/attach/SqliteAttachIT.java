@@ -139,7 +139,9 @@ final class SqliteAttachIT extends AbstractFindingsIT {
         assertThat(site.run(1, "attach", site.invoice("--apply")))
                 .contains(
                         "series acme, 2026: the next number is 3, but the last row has INV-2026-1, and none has 2");
-        assertThat(site.run(1, "number", site.invoice("--dry-run"))).contains("ahead of the table");
+        site.execute("ALTER TABLE invoice ADD uid text");
+        assertThat(site.run(1, "number", site.invoice("--dry-run", "--key-column=uid")))
+                .contains("ahead of the table");
         Sql.execute(site.cluster(), set.formatted(1));
         site.apply();
         Sql.execute(
@@ -197,7 +199,8 @@ final class SqliteAttachIT extends AbstractFindingsIT {
         site.execute(
                 INSERT
                         + "(1, 'a', 'open', '2026-01-02', NULL), (2, 'a', 'open', '2026-01-02', NULL)");
-        site.run(0, "number", site.invoice("--once"));
+        site.drawWithoutKey(1, "a", "2026-01-02", true);
+        site.drawWithoutKey(2, "a", "2026-01-02", true);
         site.execute(
                 "UPDATE invoice SET issued_on = '2027-01-02' WHERE id = 2",
                 INSERT + "(3, 'a', 'paid', '2020-01-02', 1)");

@@ -23,6 +23,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -39,6 +40,8 @@ final class DescribedTablesIT {
     private static final String DAY = "2026-12-30";
 
     private final String database = "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1";
+
+    private final Set<String> keyed = new HashSet<>();
 
     @TempDir private Path directory = Path.of("");
 
@@ -293,8 +296,16 @@ final class DescribedTablesIT {
                 "SELECT series, number, state, key FROM nextval.numbers ORDER BY series, number");
     }
 
-    /** Runs the numbering of a table until the listener has heard of this many documents. */
+    /**
+     * Gives a table its key, and runs the numbering until the listener has heard of this many
+     * documents.
+     */
     private Set<String> announced(String table, int count) throws SQLException {
+        Sql.execute(
+                database,
+                "ALTER TABLE %1$s ADD nextval_key UUID; UPDATE %1$s SET nextval_key = RANDOM_UUID() WHERE code IS NULL"
+                        .formatted(table));
+        keyed.add(table);
         Set<String> heard = ConcurrentHashMap.newKeySet();
         JdbcDataSource source = new JdbcDataSource();
         source.setURL(database);
@@ -337,7 +348,8 @@ final class DescribedTablesIT {
                         date-column = issued
                         when = posted
                         """
-                                .formatted(database, name));
+                                        .formatted(database, name)
+                                + (keyed.contains(name) ? "key-column = nextval_key" : ""));
     }
 
     private String export(String rows) throws IOException {

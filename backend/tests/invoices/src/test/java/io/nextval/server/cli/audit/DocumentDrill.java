@@ -75,8 +75,25 @@ final class DocumentDrill {
         return text;
     }
 
+    /** Numbers the due rows. A table without a key gets its numbers as from an earlier release. */
     void number() {
-        run(0, "number", "--once");
+        List<String> keyed = new ArrayList<>();
+        for (String option : files) {
+            Path file = Path.of(option.substring(option.indexOf('=') + 1));
+            try {
+                if (KeylessHistory.table(file).columns().key() == null) {
+                    KeylessHistory.number(cluster, file);
+                } else {
+                    keyed.add(option);
+                }
+            } catch (IOException | SQLException e) {
+                throw new AssertionError(e);
+            }
+        }
+        if (!keyed.isEmpty()) {
+            keyed.add("--once");
+            runWith(0, "number", keyed.toArray(String[]::new));
+        }
     }
 
     /** Audits without any patience for waiting rows and open numbers. */

@@ -141,7 +141,11 @@ final class SummaryVerdictIT {
                     DATABASE,
                     "INSERT INTO %s VALUES (%d, NULLIF('%s', ''), '%s', NULL)"
                             .formatted(twin, id, keyed ? token(id) : "", date(id, random)));
-            if (List.of(34, 45, 60, 70, 80, ROWS).contains(id)) {
+            boolean endsRun = List.of(34, 45, 60, 70, 80, ROWS).contains(id);
+            if (endsRun && !keyed) {
+                KeylessHistory.number(
+                        CLUSTER, Path.of(describe(twin, false).replace("--table-file=", "")));
+            } else if (endsRun) {
                 ImportRun run =
                         ImportRun.command("number", CLUSTER, "--once", describe(twin, keyed));
                 assertThat(run.exitCode()).as(run.out() + run.err()).isZero();

@@ -17,10 +17,9 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.BufferedReader;
 import java.io.PrintWriter;
@@ -49,8 +48,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /**
- * Follows "Switch a running table" of docs/reference/attach.md, while an application commits
- * invoices and two instances of a released driver compete for each of them.
+ * Follows "Add the key to a numbered table" of docs/reference/attach.md, while an application
+ * commits invoices and two instances of a released driver compete for each of them.
  */
 @Timeout(600)
 final class KeySwitchIT {
@@ -94,19 +93,15 @@ final class KeySwitchIT {
         pools.forEach(HikariDataSource::close);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"0.5.0", "0.4.0"})
+    @Test
     @Tag("sized")
-    void aRunningTableSwitchesWithoutAGapOrASecondNumber(String version) throws Exception {
-        Optional<Distribution> release =
-                Distribution.releases().stream()
-                        .filter(each -> each.directory().endsWith("nextval-" + version))
-                        .findFirst();
+    void aRunningTableSwitchesWithoutAGapOrASecondNumber() throws Exception {
+        Optional<Distribution> release = Distribution.released();
         assumeTrue(release.isPresent(), "no released version in -Dnextval.released");
-        create("switch_" + version.replace('.', '_'));
+        create("rolling");
         ClassLoader old = release.get().driver().getClass().getClassLoader();
         deploy(old, Map.of("when", WHEN));
-        // Until a table has a number, two instances of 0.5.0 can disagree on its name.
+        // Until a table has a number, two instances of that release can disagree on its name.
         execute("INSERT INTO invoice (tenant, issued) VALUES ('t0', true)");
         await().atMost(Duration.ofMinutes(1)).until(() -> count("code IS NOT NULL") == 1);
         deploy(old, Map.of("when", WHEN));
@@ -118,18 +113,20 @@ final class KeySwitchIT {
 
         assertThat(run(1, "attach", "--apply")).contains("--switch");
         work();
-        for (LoadedNumberer each : List.copyOf(running)) {
-            deploy(
-                    DocumentNumberer.class.getClassLoader(),
-                    Map.of("when", WHEN, "keyColumn", "nextval_key"));
-            work();
+        List<LoadedNumberer> earlier = List.copyOf(running);
+        for (int i = 0; i < earlier.size(); i++) {
+            deploy(DocumentNumberer.class.getClassLoader(), Map.of("when", WHEN));
+        }
+        work();
+        Files.writeString(file(), "key-column = nextval_key\n", StandardOpenOption.APPEND);
+        assertThat(run(1, "attach", "--apply", "--switch")).contains("still draws for this table");
+        assertThat(count("nextval_key IS NOT NULL")).isZero();
+        for (LoadedNumberer each : earlier) {
             running.remove(each);
             each.close();
         }
-        assertThat(count("nextval_key IS NOT NULL")).isZero();
-        Files.writeString(file(), "key-column = nextval_key\n", StandardOpenOption.APPEND);
-        String unusedReport =
-                run(1, "attach", "--apply", "--switch", "--timeout=2"); // invoice 20 still waits
+
+        assertThat(run(1, "attach", "--apply", "--switch")).contains("id 20 has drawn");
         work();
         assertThat(count("id = 20 AND nextval_key IS NULL AND code IS NULL")).isOne();
         execute("ALTER TABLE invoice DROP CONSTRAINT interrupt");

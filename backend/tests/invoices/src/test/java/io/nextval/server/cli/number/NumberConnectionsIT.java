@@ -72,7 +72,6 @@ final class NumberConnectionsIT {
     void numbersThroughPgBouncerInTransactionModeBesideOtherClients() throws Exception {
         Shop shop = KeyedShops.create(servers, "pooled", "");
         shop.execute(TRIGGER);
-        shop.edit("key-column", "#"); // the inference sends the most statements
         try (PgBouncer pooler = new PgBouncer(servers, "transaction", 3)) {
             shop.edit(":" + servers.postgresPort(), ":" + pooler.port());
             String url = url(pooler, shop);

@@ -109,6 +109,7 @@ final class NumberJobsIT {
             "--database=" + servers.database("plain"),
             "--table=plain=refund",
             "--id-column=uid",
+            "--key-column=uid",
             "--number-column=n",
             "--dry-run"
         };
@@ -167,7 +168,7 @@ final class NumberJobsIT {
         shop.insert("acme", "2026-03-02", 4);
         run(shop, 0, "--once");
         assertThat(run(shop, 0, "--held")).contains("no row is held");
-        shop.execute("UPDATE invoice SET code = NULL WHERE id IN (2, 3)");
+        shop.execute("UPDATE invoice SET code = NULL, issued_on = '2026-03-03' WHERE id IN (2, 3)");
         assertThat(run(shop, 1, "--once")).contains("rows that are held: 2");
         shop.insert("acme", "2026-03-02", 1);
 
@@ -175,21 +176,20 @@ final class NumberJobsIT {
         assertThat(run(shop, 1, "--held"))
                 .contains(
                         "2 rows are held",
-                        "id 2: it has no number, but Nextval has already issued INV-2026-2");
+                        "id 2: its date is 2026-03-03, but its key has the number INV-2026-2");
         assertThat(run(shop, 1, "--release=2", "--release=5", "--as=same"))
                 .contains("nothing was released", "not held");
         assertThat(shop.codes()).containsExactly("INV-2026-1", "", "", "INV-2026-4", "");
         assertThat(shop.accounts()).containsExactly("settled|4");
 
         assertThat(run(shop, 0, "--release=2", "--as=same")).contains("INV-2026-2 again");
-        assertThat(run(shop, 0, "--release=3", "--as=new")).contains("new number INV-2026-5");
+        assertThat(run(shop, 0, "--release=3", "--as=new")).contains("has the new key");
         run(shop, 1, "--release=3", "--as=new");
-        assertThat(run(shop, 0, "--dry-run"))
-                .contains("drawn for them before: 1", "1 number, INV-2026-6");
+        assertThat(run(shop, 0, "--dry-run")).contains("2 numbers, INV-2026-5 to INV-2026-6");
         run(shop, 0, "--once");
         assertThat(shop.codes())
                 .containsExactly(
-                        "INV-2026-1", "INV-2026-2", "INV-2026-5", "INV-2026-4", "INV-2026-6");
+                        "INV-2026-1", "INV-2026-2", "INV-2026-6", "INV-2026-4", "INV-2026-5");
         assertThat(shop.accounts()).containsExactly("settled|6");
     }
 
@@ -221,6 +221,9 @@ final class NumberJobsIT {
         run(shop, 2, "--once", "--held");
         shop.edit("sequence = wrong", "sequence = absent");
         assertThat(run(shop, 2, "--once")).contains("CREATE SEQUENCE public.absent WITH SERIES");
+        shop.edit("key-column", "#key-column");
+        assertThat(run(shop, 2, "--once")).contains("has no key-column", "nextval attach");
+        shop.edit("#key-column", "key-column");
         shop.edit("= code", "= cdoe");
         assertThat(run(shop, 2, "--dry-run"))
                 .contains("id-column (here id), number-column (here cdoe)");

@@ -165,7 +165,9 @@ final class NumberServiceIT {
     void pollsATableOfAnotherDriverBesideOneInPostgres() throws Exception {
         Shop shop = Shop.create(servers, "mixed");
         String sqlite = "jdbc:sqlite:" + servers.directory().resolve("till.db");
-        Sql.execute(sqlite, "CREATE TABLE receipt (id integer PRIMARY KEY, n integer)");
+        Sql.execute(
+                sqlite,
+                "CREATE TABLE receipt (id integer PRIMARY KEY, n integer, uid text DEFAULT (hex(randomblob(16))))");
         Sql.execute(servers.cluster(), "CREATE SEQUENCE receipts WITH ACCOUNTS");
         Path jar =
                 Path.of(
@@ -182,6 +184,7 @@ final class NumberServiceIT {
                         "--database=" + sqlite,
                         "--driver-jar=" + jar,
                         "--table=receipts=receipt",
+                        "--key-column=uid",
                         "--number-column=n")) {
             awaitReady(copy);
             Sql.execute(sqlite, "INSERT INTO receipt (id) VALUES (7), (9)");

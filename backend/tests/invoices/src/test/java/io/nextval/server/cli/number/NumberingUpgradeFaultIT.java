@@ -19,11 +19,10 @@ import io.nextval.testkit.TestCluster;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -90,7 +89,6 @@ final class NumberingUpgradeFaultIT {
     private volatile boolean stopped;
     private String database = "";
     private String url = "";
-    private Map<String, String> settings = Map.of();
 
     @AfterEach
     void stopAll() throws Exception {
@@ -102,10 +100,8 @@ final class NumberingUpgradeFaultIT {
         }
     }
 
-    @ParameterizedTest(name = "attached: {0}")
-    @ValueSource(booleans = {true, false})
-    void numberersOfBothReleasesLeaveNoGapWhileTheNodesAreUpgraded(boolean attached)
-            throws Exception {
+    @Test
+    void numberersOfBothReleasesLeaveNoGapWhileTheNodesAreUpgraded() throws Exception {
         Optional<Distribution> release = Distribution.released();
         assumeTrue(release.isPresent(), "no released version in -Dnextval.released");
         TestCluster cluster = clusters.prepare(3, Clusters.DEFAULT_GROUPS);
@@ -113,9 +109,7 @@ final class NumberingUpgradeFaultIT {
         cluster.restartAll();
         url = cluster.url();
         createTableAndSequence();
-        if (attached) {
-            attachWith(release.get());
-        }
+        attachWith(release.get());
         LOG.setFilter(line -> logged.add(line.getMessage()));
 
         // As in an upgrade, the table has numbers before the new driver starts.
@@ -195,7 +189,6 @@ final class NumberingUpgradeFaultIT {
                         .start();
         String output = new String(attach.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(attach.waitFor()).as(output).isZero();
-        settings = Map.of("keyColumn", "nextval_key");
     }
 
     /** Starts an instance of the application: a numberer and its writers. */
@@ -204,7 +197,9 @@ final class NumberingUpgradeFaultIT {
         source.setMaximumPoolSize(4);
         source.setJdbcUrl(database + "&ApplicationName=" + driver);
         resources.push(source);
-        LoadedNumberer numberer = new LoadedNumberer(loader, source, url, "invoices", settings);
+        LoadedNumberer numberer =
+                new LoadedNumberer(
+                        loader, source, url, "invoices", Map.of("keyColumn", "nextval_key"));
         resources.push(numberer::close);
         numberers.put(driver, numberer);
         for (int i = 0; i < WRITERS_PER_DRIVER; i++) {

@@ -6,6 +6,7 @@ CREATE TABLE invoice (
     status    text NOT NULL DEFAULT 'issued',
     issued_on date NOT NULL,
     code      text,
+    nextval_key uuid UNIQUE DEFAULT gen_random_uuid(),
     UNIQUE (code, tenant)
 );
 

@@ -1,10 +1,10 @@
-package io.nextval.server.cli.documents.source;
+package io.nextval.server.cli.migration;
 
 import io.nextval.numbering.RowKey;
-import io.nextval.numbering.inferred.TableHistory.Origin;
 import io.nextval.server.auditreport.ReportedAccount;
 import io.nextval.server.cli.documents.DocumentJoin;
 import io.nextval.server.cli.documents.NumberedDocument;
+import io.nextval.server.cli.documents.source.UnnumberedRows;
 import io.nextval.server.cli.tables.InvoiceTable;
 import io.nextval.server.command.value.Summary;
 import io.nextval.server.state.view.Account;
@@ -12,32 +12,27 @@ import io.nextval.server.state.view.Account;
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
-import java.util.UUID;
 
 /**
- * Finds the keys that the driver's numbering infers for rows without a key of their own. It visits
- * the accounts and the documents once, and {@link #resolve} then names each table. One thread.
+ * Finds the keys that releases up to 0.8.0 have inferred for rows without a key of their own. It
+ * visits the accounts and the documents once, and {@link #resolve} then names each table. One
+ * thread.
  *
- * <p>As in the driver, a name is a table's own if an account with that name has its number on the
- * row with the key's id. An id alone proves nothing, because tables with serial ids have the same
- * ones. A table without such an account gets a name that no other table has. "After a disaster" in
- * {@code docs/internals/numbering.md} has the argument.
+ * <p>A name is a table's own if an account with that name has its number on the row with the key's
+ * id. An id alone proves nothing, because tables with serial ids have the same ones. A table
+ * without such an account gets a name that no other table has. "After a disaster" in {@code
+ * docs/internals/numbering.md} has the argument.
  */
 public final class TableKeys implements DocumentJoin.Visitor {
     /** Archived documents can leave millions. Beyond this, a key that is taken is a conflict. */
     private static final int SETTLED_KEYS_MAX = 100_000;
-
-    private static final int DIGEST_CHARS = 12;
 
     private final List<Table> tables;
 
@@ -75,7 +70,7 @@ public final class TableKeys implements DocumentJoin.Visitor {
             return rows.source().table();
         }
 
-        /** As in the driver, a table with a key column does so only if it has done so before. */
+        /** A table with a key column has inferred keys only if an account shows one. */
         boolean infersKeys() {
             return !rows.source().hasKeyColumn() || !names.isEmpty();
         }
@@ -83,7 +78,7 @@ public final class TableKeys implements DocumentJoin.Visitor {
         /** A configured name sets a copy apart from its original, whose numbers it has. */
         boolean admits(String name) {
             String database = description().databaseName();
-            return database == null || database.equals(RowKey.database(name));
+            return database == null || database.equals(TableNames.database(name));
         }
     }
 
@@ -94,8 +89,7 @@ public final class TableKeys implements DocumentJoin.Visitor {
     /** Returns the inferred key of an account, or of the last number of a summarized range. */
     private static @Nullable RowKey keyOf(ReportedAccount account) {
         Summary summary = account.summary();
-        RowKey key = RowKey.parse(summary == null ? account.key() : summary.lastKey());
-        return key == null || key.name().equals(RowKey.KEYED) ? null : key;
+        return RowKey.inferred(summary == null ? account.key() : summary.lastKey());
     }
 
     @Override
@@ -175,58 +169,30 @@ public final class TableKeys implements DocumentJoin.Visitor {
     }
 
     private String nameWithoutProof(Table table) throws IOException {
-        Origin origin = table.rows.source().origin();
+        String derived = TableNames.derived(table.description());
         for (UnnumberedRows.Row row : table.rows.waiting()) {
             for (RowKey key : unstoredKeys(row)) {
                 if (!takenNames.contains(key.name())
                         && table.admits(key.name())
                         && (RowKey.isUuid(row.id())
-                                || (origin != null && isAt(origin, key.name())))) {
+                                || (derived != null && isAt(table, derived, key.name())))) {
                     return key.name();
                 }
             }
         }
-        String fresh = origin != null ? origin.fresh() : madeUp(table.description());
+        String fresh = derived != null ? derived : TableNames.madeUp(table.description());
         int generation = 0;
-        while (takenNames.contains(RowKey.withGeneration(fresh, generation))) {
+        while (takenNames.contains(TableNames.withGeneration(fresh, generation))) {
             generation++;
         }
-        return RowKey.withGeneration(fresh, generation);
-    }
-
-    /** Returns the names that the numbering or a restore gives a table without numbers. */
-    static List<String> freshNames(DescribedTable table) throws IOException {
-        Origin origin = table.origin();
-        return origin == null
-                ? List.of(madeUp(table.table()))
-                : List.of(origin.fresh(), madeUp(table.table()));
+        return TableNames.withGeneration(fresh, generation);
     }
 
     /** The digest in a name identifies the table, however a mapping spells the rest. */
-    private static boolean isAt(Origin origin, String name) {
-        return RowKey.withoutGeneration(name).equals(origin.fresh())
-                || (origin.database() == null
-                        && RowKey.database(name).equals(RowKey.database(origin.fresh())));
-    }
-
-    /** The name is the same when an interrupted restore is repeated. */
-    private static String madeUp(InvoiceTable table) {
-        String place =
-                String.join(
-                        "\0",
-                        table.database().shown(),
-                        String.valueOf(table.database().user()),
-                        table.name());
-        String digest =
-                UUID.nameUUIDFromBytes(place.getBytes(StandardCharsets.UTF_8))
-                        .toString()
-                        .replace("-", "")
-                        .substring(0, DIGEST_CHARS);
-        return (table.name() + '.' + table.columns().number())
-                        .toLowerCase(Locale.ROOT)
-                        .replaceAll("[^\\w$.]", "")
-                + '@'
-                + Objects.requireNonNullElse(table.databaseName(), digest);
+    private static boolean isAt(Table table, String derived, String name) {
+        return TableNames.withoutGeneration(name).equals(derived)
+                || (table.description().databaseName() == null
+                        && TableNames.database(name).equals(TableNames.database(derived)));
     }
 
     /** Whether an open number was drawn for a row that still waits for it. */

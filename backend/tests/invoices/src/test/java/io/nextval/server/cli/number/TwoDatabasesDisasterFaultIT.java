@@ -41,12 +41,12 @@ import java.util.stream.Stream;
 
 /**
  * A restore and then a recovery, while two copies of the numbering serve two PostgreSQL databases
- * that share a sequence. Their tables have no key column, the nodes die under load, and the second
- * database gets its first invoice after the dump.
+ * that share a sequence. The nodes die under load, and the second database gets its first invoice
+ * after the dump.
  */
 @Timeout(1200)
 @Tag("nightly")
-final class UnkeyedDisasterFaultIT {
+final class TwoDatabasesDisasterFaultIT {
     private static final String SHOP = "shop";
     private static final String OUTLET = "outlet";
     private static final List<String> DATABASES = List.of(SHOP, OUTLET);
@@ -77,6 +77,7 @@ final class UnkeyedDisasterFaultIT {
                     CREATE TABLE invoice (id bigserial PRIMARY KEY, tenant text NOT NULL,
                         issued_on date NOT NULL DEFAULT '2026-12-30', code text,
                         status text NOT NULL DEFAULT 'posted',
+                        nextval_key uuid UNIQUE DEFAULT gen_random_uuid(),
                         CHECK (status <> 'blocked' OR code IS NULL));
                     INSERT INTO invoice (tenant, status) VALUES ('acme', 'draft')
                     """);
@@ -86,6 +87,7 @@ final class UnkeyedDisasterFaultIT {
                     database = %s
                     sequence = invoices
                     table = invoice
+                    key-column = nextval_key
                     number-column = code
                     series-column = tenant
                     date-column = issued_on
