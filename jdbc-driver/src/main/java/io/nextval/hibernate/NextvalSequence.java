@@ -224,8 +224,8 @@ public @interface NextvalSequence {
     /**
      * The age at which the cluster replaces settled accounts with summaries, such as {@code 400
      * days}. Their keys, and who drew each number and when, are then gone for good. It requires
-     * {@link #afterCommit()} or {@link #settle()}, and nodes of release 0.5.0. Used when the
-     * sequence is created or validated; without it, any setting of the sequence is accepted.
+     * {@link #afterCommit()} or {@link #settle()}. Used when the sequence is created or validated;
+     * without it, any setting of the sequence is accepted.
      */
     String summarizeAfter() default "";
 

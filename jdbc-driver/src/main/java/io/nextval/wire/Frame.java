@@ -6,7 +6,6 @@ package io.nextval.wire;
  */
 public sealed interface Frame
         permits Hello,
-                Prepare,
                 Register,
                 Next,
                 NextByName,
@@ -21,7 +20,6 @@ public sealed interface Frame
                 NumberFor,
                 InOrder,
                 Welcome,
-                Plan,
                 Registered,
                 Granted,
                 Result,

@@ -3,7 +3,6 @@ package io.nextval.wire;
 /** The type byte of each frame: below 0x80 from the client, from 0x80 on from the server. */
 public final class FrameType {
     public static final int HELLO = 0x01;
-    public static final int PREPARE = 0x02;
     public static final int REGISTER = 0x03;
     public static final int NEXT = 0x04;
     public static final int NEXT_BY_NAME = 0x05;
@@ -18,7 +17,6 @@ public final class FrameType {
     public static final int NUMBER_FOR = 0x0E;
     public static final int IN_ORDER = 0x0F;
     public static final int WELCOME = 0x81;
-    public static final int PLAN = 0x82;
     public static final int REGISTERED = 0x83;
     public static final int GRANTED = 0x84;
     public static final int RESULT = 0x85;

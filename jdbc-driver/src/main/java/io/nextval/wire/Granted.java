@@ -7,8 +7,7 @@ import java.util.List;
 /**
  * A run of {@code count} values of one sequence; see {@link #value}.
  *
- * @param notices the server's warnings. With any, the frame has the type {@link FrameType#WARNED},
- *     which requires {@link #NOTICES_VERSION}.
+ * @param notices the server's warnings. With any, the frame has the type {@link FrameType#WARNED}.
  */
 public record Granted(
         long sequenceId,
@@ -18,9 +17,6 @@ public record Granted(
         @Nullable Wrap wrap,
         List<Notice> notices)
         implements Frame {
-    /** The first protocol version in which a grant can have notices. */
-    public static final int NOTICES_VERSION = 6;
-
     public Granted {
         notices = List.copyOf(notices);
     }

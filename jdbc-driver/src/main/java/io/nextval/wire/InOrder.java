@@ -10,9 +10,6 @@ import java.util.List;
  * @param requests each a {@link NumberFor}, or an {@link Execute} without a ticket
  */
 public record InOrder(List<Envelope> requests) implements Frame {
-    /** The first protocol version with this frame. */
-    public static final int VERSION = 7;
-
     public static final int REQUESTS_MAX = 256;
 
     /** The longest frame, without its length. */

@@ -6,9 +6,6 @@ package io.nextval.wire;
  * {@link Result} if there are warnings, or by {@link Redirect} or {@link Failure}.
  */
 public record NumberFor(int group, String schema, String name, String key) implements Frame {
-    /** The first protocol version with this frame. */
-    public static final int VERSION = 5;
-
     @Override
     public int type() {
         return FrameType.NUMBER_FOR;

@@ -6,8 +6,7 @@ import java.util.UUID;
  * Accepts a {@link Hello}: the version spoken from here on and the server's identity.
  *
  * @param incarnation drawn at random when the server's process started, so that no other process
- *     has the same, not even one that runs from a copy of its files; {@link #UNKNOWN} before {@link
- *     #INCARNATION_VERSION}
+ *     has the same, not even one that runs from a copy of its files
  */
 public record Welcome(
         int version,
@@ -17,11 +16,6 @@ public record Welcome(
         int frameBytesMax,
         UUID incarnation)
         implements Frame {
-    /** The first version of the protocol in which a server tells its incarnation. */
-    public static final int INCARNATION_VERSION = 4;
-
-    public static final UUID UNKNOWN = new UUID(0, 0);
-
     @Override
     public int type() {
         return FrameType.WELCOME;

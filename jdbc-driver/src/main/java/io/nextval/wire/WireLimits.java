@@ -6,7 +6,7 @@ public final class WireLimits {
     public static final int MAGIC = 0x4E585456;
 
     /** The oldest and the newest version that this code speaks. */
-    public static final int VERSION_MIN = 1;
+    public static final int VERSION_MIN = 7;
 
     public static final int VERSION_MAX = 7;
 

@@ -6,21 +6,15 @@ import io.nextval.client.calls.ScriptedCluster;
 import io.nextval.client.calls.ScriptedNode.Drop;
 import io.nextval.client.calls.ScriptedNode.Say;
 import io.nextval.wire.Execute;
-import io.nextval.wire.Failure;
 import io.nextval.wire.Granted;
 import io.nextval.wire.Next;
 import io.nextval.wire.NextByName;
 import io.nextval.wire.Notice;
-import io.nextval.wire.Result;
-import io.nextval.wire.Retry;
 import io.nextval.wire.SetValue;
-import io.nextval.wire.program.ResultColumn;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -59,16 +53,6 @@ class SessionNumbersTest {
         assertThat(sql.cluster.node(0).requests(Execute.class))
                 .extracting(Execute::sql)
                 .containsExactly(Execute.IDENTIFY, Execute.IDENTIFY);
-    }
-
-    @Test
-    void goesByTheNameIfTheNodesCannotLookUpIds() throws SQLException {
-        sql.cells("select nextval('a')");
-        Failure older = new Failure("42601", Retry.NEVER, "syntax error", "", "", 1);
-        sql.cluster.node(0).once(Execute.class, new Say(older));
-        assertThat(sql.cells("select currval('a')")).containsExactly(1L);
-        assertThat(sql.cells("select currval('a')")).containsExactly(1L);
-        assertThat(sql.cluster.node(0).requests(Execute.class)).hasSize(1);
     }
 
     @Test
@@ -234,19 +218,9 @@ class SessionNumbersTest {
     }
 
     @Test
-    void passesOnTheWarningsOfSetval() throws SQLException {
-        Say warning =
-                new Say(
-                        new Result(
-                                List.of(new ResultColumn("setval", "int8")),
-                                List.of(List.of(41L)),
-                                -1,
-                                List.of(new Notice("01000", "3 keys were forgotten"))));
-        sql.cluster.node(0).once(SetValue.class, warning);
-        assertThat(sql.cells("select setval('a', 41), currval('a')")).containsExactly(41L, 41L);
-        assertThat((Throwable) sql.statement.getWarnings()).hasMessage("3 keys were forgotten");
-
-        sql.cluster.node(0).once(SetValue.class, warning);
+    void passesOnTheWarningsOfSetvalInABatch() throws SQLException {
+        List<Notice> notices = List.of(new Notice("01000", "3 keys were forgotten"));
+        sql.cluster.node(0).once(SetValue.class, new Say(new Granted(7, 41, 1, 0, null, notices)));
         sql.statement.addBatch("select setval('a', 41)");
         sql.statement.addBatch("select setval('a', 42)");
         sql.statement.executeBatch();
@@ -263,11 +237,9 @@ class SessionNumbersTest {
         assertThat(sql.cluster.node(0).requests(Execute.class)).isEmpty();
     }
 
-    @ParameterizedTest
-    @CsvSource({"4, UTC", "5, Asia/Kolkata"})
-    void sendsItsTimeZoneToServersThatCanReadIt(int version, String sent) throws SQLException {
+    @Test
+    void sendsItsTimeZone() throws SQLException {
         try (ScriptedCluster cluster = new ScriptedCluster(1)) {
-            cluster.node(0).version(version);
             try (Connection connection = DriverManager.getConnection(cluster.url());
                     Statement statement = connection.createStatement()) {
                 statement.execute("set timezone = 'Asia/Kolkata'");
@@ -275,7 +247,7 @@ class SessionNumbersTest {
             }
             assertThat(cluster.node(0).requests(Execute.class))
                     .extracting(Execute::timeZone)
-                    .containsExactly(sent);
+                    .containsExactly("Asia/Kolkata");
         }
     }
 }

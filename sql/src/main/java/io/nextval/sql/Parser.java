@@ -13,7 +13,6 @@ import io.nextval.sql.statement.Statement;
 import io.nextval.sql.text.SourceText;
 
 import org.apache.calcite.sql.SqlNode;
-import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
@@ -86,22 +85,20 @@ public final class Parser {
         }
     }
 
-    /** The first attempt yields the error that clients of wire protocols 1 to 4 get. */
+    /** Reads the statement without expressions if it can, because that form runs faster. */
     private static Reading readPlainFirst(String sql) throws SqlException {
         try {
-            return read(sql, null);
+            return read(sql, false);
         } catch (SqlException e) {
             if (!e.sqlState().equals(SqlState.FEATURE_NOT_SUPPORTED)
                     && !e.sqlState().equals(SqlState.UNDEFINED_FUNCTION)) {
                 throw e;
             }
-            return read(sql, e);
+            return read(sql, true);
         }
     }
 
-    private static Reading read(String sql, @Nullable SqlException withoutExpressions)
-            throws SqlException {
-        boolean computed = withoutExpressions != null;
+    private static Reading read(String sql, boolean computed) throws SqlException {
         SourceText source = SourceText.of(sql);
         Statement statement = new StatementReader(source, computed).read();
         String folded = source.foldedBackticks();
@@ -109,7 +106,7 @@ public final class Parser {
                 statement,
                 folded == null ? null : new StatementReader(SourceText.of(folded), computed).read(),
                 source.notices(),
-                withoutExpressions);
+                computed);
     }
 
     /**

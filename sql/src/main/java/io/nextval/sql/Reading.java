@@ -1,6 +1,5 @@
 package io.nextval.sql;
 
-import io.nextval.sql.error.SqlException;
 import io.nextval.sql.statement.Statement;
 
 import org.jspecify.annotations.Nullable;
@@ -15,14 +14,10 @@ import java.util.List;
  *     without quotes are; null if that is the same
  * @param notices what was taken although it has no effect here, or another one than elsewhere; a
  *     sentence each, without a full stop
- * @param withoutExpressions the error for a client that cannot evaluate expressions around sequence
- *     functions; null if the statement has none
+ * @param computed whether it has expressions around sequence functions
  */
 public record Reading(
-        Statement statement,
-        @Nullable Statement folded,
-        List<String> notices,
-        @Nullable SqlException withoutExpressions) {
+        Statement statement, @Nullable Statement folded, List<String> notices, boolean computed) {
     public Reading {
         notices = List.copyOf(notices);
     }

@@ -4,12 +4,12 @@ import io.nextval.client.connection.Peer;
 import io.nextval.client.settings.Assurance;
 import io.nextval.wire.Granted;
 import io.nextval.wire.Reserved;
-import io.nextval.wire.Welcome;
 
 import org.jspecify.annotations.Nullable;
 
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.util.UUID;
 
 /** A run of reserved values, which are issued in order. Thread-safe. */
 final class Block {
@@ -21,7 +21,7 @@ final class Block {
                             0,
                             0,
                             0,
-                            new BlockServer(new Peer("", Welcome.UNKNOWN, ""), Assurance.NONE)),
+                            new BlockServer(new Peer("", new UUID(0, 0), ""), Assurance.NONE)),
                     null);
 
     private static final VarHandle TAKEN = MethodHandles.arrayElementVarHandle(long[].class);

@@ -14,7 +14,6 @@ import io.nextval.client.connection.Link;
 import io.nextval.client.connection.Resolver;
 import io.nextval.client.sequences.SequenceHandle;
 import io.nextval.client.sequences.SequenceHandles;
-import io.nextval.client.sequences.SequenceIdentity;
 import io.nextval.client.sequences.SetOutcome;
 import io.nextval.client.sequences.SetValueRequest;
 import io.nextval.client.settings.ClientSettings;
@@ -46,14 +45,12 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 
 /**
  * The client of one cluster, obtained from {@link Clients} and shared by the JVM's connections that
  * have the same settings. Thread-safe.
  */
 public final class Client {
-    private static final long OLDER_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private final Cluster cluster;
     private final ProgramCache programs;
@@ -62,9 +59,6 @@ public final class Client {
     private final CallWindow queries = new CallWindow(ClientLimits.READS_MAX);
     private final CallWindow compilations = new CallWindow(ClientLimits.READS_MAX);
     private volatile boolean missed;
-
-    /** Until this time, {@link #createEach} assumes that the cluster still has older nodes. */
-    private volatile long createEachFromNanos = System.nanoTime();
 
     Client(ClientSettings settings) {
         this(settings, Dns.OF_THE_JVM, ClientLimits.CONNECTING_PATIENCE_NANOS);
@@ -197,16 +191,12 @@ public final class Client {
 
     /**
      * Executes CREATE SEQUENCE statements in order, each exactly once, and stops before the first
-     * that would cause an error or a notice. Returns how many were executed, which is 0 if the
-     * cluster has older nodes.
+     * that would cause an error or a notice. Returns how many were executed.
      *
      * @throws ClientException 08007 if any number of them may have been executed
      */
     public int createEach(String schema, List<@Nullable Object> statements, Deadline deadline)
             throws ClientException {
-        if (System.nanoTime() - createEachFromNanos < 0) {
-            return 0;
-        }
         WriteRequest request =
                 new CommandRequest(
                         Program.CATALOG_SLOT, schema, Execute.EACH, statements, Execute.UTC);
@@ -216,14 +206,7 @@ public final class Client {
         } catch (ClientException e) {
             throw e.retry() == Retry.UNKNOWN ? ofSeveral(e, statements.size() - 1) : e;
         }
-        if (reply instanceof Result result) {
-            return (int) result.updateCount();
-        }
-        if (reply instanceof Failure failure && GuardedChanges.isOlder(failure.sqlState())) {
-            createEachFromNanos = System.nanoTime() + OLDER_NANOS;
-            return 0;
-        }
-        throw ClientException.of(reply);
+        return (int) result(reply).updateCount();
     }
 
     private static String timeZone(ZoneId zone) {
@@ -301,9 +284,6 @@ public final class Client {
             SequenceHandle sequence, long value, boolean called, Deadline deadline)
             throws ClientException {
         Frame reply = once(new SetValueRequest(sequence, value, called), deadline);
-        if (reply instanceof Result result) {
-            return new SetOutcome(SequenceIdentity.UNKNOWN, result.notices());
-        }
         if (!(reply instanceof Granted granted)) {
             throw ClientException.of(reply);
         }

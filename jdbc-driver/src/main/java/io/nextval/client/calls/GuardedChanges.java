@@ -44,11 +44,6 @@ public final class GuardedChanges {
     /** The SQLSTATE of the warning that a change was skipped. */
     private static final String KEPT = "01NV1";
 
-    private static final String OLDER_MEMBERS = "NV007";
-
-    /** An older server's response to syntax that it does not know. */
-    private static final String SYNTAX_ERROR = "42601";
-
     /** Not used: the wrapping driver's commands name the schema of each sequence. */
     private static final String SCHEMA = "public";
 
@@ -118,7 +113,7 @@ public final class GuardedChanges {
                                 + ", with another definition. If a DROP came first, the cluster has skipped it, because the sequence is in use; change it with ALTER SEQUENCE, or set nextval.owner=true in the URL",
                         exists);
             }
-            throw isOlder(e) ? exists : e;
+            throw e;
         }
     }
 
@@ -128,7 +123,7 @@ public final class GuardedChanges {
         if (!ifExists) {
             for (SequenceRef sequence : dropped) {
                 SequenceIdentity found = client.identities().of(sequence, deadline);
-                if (found != null && found.id() == SequenceIdentity.MISSING) {
+                if (found.id() == SequenceIdentity.MISSING) {
                     String message = "sequence \"" + sequence.name() + "\" does not exist";
                     throw new ClientException("42P01", Retry.NEVER, message);
                 }
@@ -162,17 +157,12 @@ public final class GuardedChanges {
 
     private Result guarded(int slot, List<SequenceRef> sequences, String sql, Deadline deadline)
             throws ClientException {
-        Result result;
-        try {
-            for (SequenceRef sequence : sequences) {
-                if (mayHaveLeftItsStart(sequence, deadline)) {
-                    protect(sequence, deadline);
-                }
+        for (SequenceRef sequence : sequences) {
+            if (mayHaveLeftItsStart(sequence, deadline)) {
+                protect(sequence, deadline);
             }
-            result = run(slot, NEVER_RECORDED + sql, deadline);
-        } catch (ClientException e) {
-            throw isOlder(e) ? refused(e) : e;
         }
+        Result result = run(slot, NEVER_RECORDED + sql, deadline);
         List<Notice> notices = result.notices().stream().map(GuardedChanges::explained).toList();
         notices.stream()
                 .filter(notice -> notice.sqlState().equals(KEPT))
@@ -221,29 +211,6 @@ public final class GuardedChanges {
 
     private Result run(int slot, String sql, Deadline deadline) throws ClientException {
         return client.command(slot, SCHEMA, sql, deadline);
-    }
-
-    private static boolean isOlder(ClientException e) {
-        return isOlder(e.sqlState());
-    }
-
-    /**
-     * Returns whether the SQLSTATE means that the server or another node is too old for a request.
-     */
-    static boolean isOlder(String sqlState) {
-        return sqlState.equals(OLDER_MEMBERS) || sqlState.equals(SYNTAX_ERROR);
-    }
-
-    private static ClientException refused(ClientException cause) {
-        return new ClientException(
-                "0AX00",
-                Retry.NEVER,
-                "the sequence was not changed, because the cluster cannot check"
-                        + " whether it has issued numbers ("
-                        + cause.getMessage()
-                        + "); upgrade and start all nodes, or set nextval.owner=true in the URL"
-                        + " of the application that owns the sequence",
-                cause);
     }
 
     private static String name(SequenceRef sequence) {

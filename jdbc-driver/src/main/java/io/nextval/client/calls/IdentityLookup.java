@@ -7,12 +7,9 @@ import io.nextval.client.cluster.RetryingCall;
 import io.nextval.client.connection.Exchange;
 import io.nextval.client.sequences.SequenceIdentity;
 import io.nextval.wire.Execute;
-import io.nextval.wire.Failure;
 import io.nextval.wire.Frame;
 import io.nextval.wire.Result;
 import io.nextval.wire.SequenceRef;
-
-import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,33 +20,26 @@ import java.util.concurrent.TimeUnit;
 
 /** Asks the cluster which sequence has a name. Thread-safe. */
 public final class IdentityLookup {
-    /** How long the client sends no lookup after an older node has rejected one. */
-    private static final long OLDER_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private final Cluster cluster;
     private final SharedLookups shared = new SharedLookups(TimeUnit.MILLISECONDS.toNanos(100));
-    private volatile long asksFromNanos = System.nanoTime();
 
     /** A source of identities, with the results and errors of {@link #of}. */
     interface Identities {
-        @Nullable SequenceIdentity of(SequenceRef name) throws ClientException;
+        SequenceIdentity of(SequenceRef name) throws ClientException;
     }
 
     IdentityLookup(Cluster cluster) {
         this.cluster = cluster;
     }
 
-    /**
-     * Returns the identity at some moment during this call, or null if the cluster has nodes of a
-     * release that cannot report it.
-     */
-    public @Nullable SequenceIdentity of(SequenceRef name, Deadline deadline)
-            throws ClientException {
+    /** Returns the identity at some moment during this call. */
+    public SequenceIdentity of(SequenceRef name, Deadline deadline) throws ClientException {
         return answer(call(name), deadline);
     }
 
     /** As {@link #of}, but concurrent calls may share a request, and so wait for each other. */
-    @Nullable SequenceIdentity shared(SequenceRef name, Deadline deadline) throws ClientException {
+    SequenceIdentity shared(SequenceRef name, Deadline deadline) throws ClientException {
         return shared.of(name, deadline, same -> of(same, deadline));
     }
 
@@ -67,12 +57,12 @@ public final class IdentityLookup {
 
     private void lookUp(
             List<SequenceRef> names, Deadline deadline, Map<SequenceRef, Identities> into) {
-        List<@Nullable RetryingCall> calls = new ArrayList<>();
+        List<RetryingCall> calls = new ArrayList<>();
         for (SequenceRef name : names) {
             RetryingCall call = call(name);
             calls.add(call);
             try {
-                if (call != null && !deadline.isOver()) {
+                if (!deadline.isOver()) {
                     Exchange attempt = call.prepare(deadline);
                     if (attempt != null) {
                         attempt.link.enqueue(attempt, deadline);
@@ -82,13 +72,13 @@ public final class IdentityLookup {
                 // The call reports a lasting failure when it is awaited.
             }
         }
-        calls.stream().filter(Objects::nonNull).forEach(RetryingCall::flush);
+        calls.forEach(RetryingCall::flush);
         for (int i = 0; i < names.size(); i++) {
             into.put(names.get(i), outcome(calls.get(i), deadline));
         }
     }
 
-    private Identities outcome(@Nullable RetryingCall call, Deadline deadline) {
+    private static Identities outcome(RetryingCall call, Deadline deadline) {
         try {
             SequenceIdentity found = answer(call, deadline);
             return name -> found;
@@ -99,22 +89,15 @@ public final class IdentityLookup {
         }
     }
 
-    /** Returns null while the cluster is known to have older nodes. */
-    private @Nullable RetryingCall call(SequenceRef name) {
-        if (System.nanoTime() - asksFromNanos < 0) {
-            return null;
-        }
+    private RetryingCall call(SequenceRef name) {
         Execute request =
                 new Execute(-1, null, name.schema(), Execute.IDENTIFY, List.of(name.name()));
         // Any node could answer, but only a call to the leader leaves a node without a quorum.
         return new RetryingCall(cluster, cluster.groupOf(name.slot()), request);
     }
 
-    private @Nullable SequenceIdentity answer(@Nullable RetryingCall call, Deadline deadline)
+    private static SequenceIdentity answer(RetryingCall call, Deadline deadline)
             throws ClientException {
-        if (call == null) {
-            return null;
-        }
         Frame reply = Client.answer(call, deadline);
         if (reply instanceof Result result
                 && result.rows().size() == 1
@@ -122,9 +105,6 @@ public final class IdentityLookup {
                 && result.rows().get(0).get(0) instanceof Long id
                 && result.rows().get(0).get(1) instanceof Long assigned) {
             return new SequenceIdentity(id, assigned);
-        } else if (reply instanceof Failure failure && GuardedChanges.isOlder(failure.sqlState())) {
-            asksFromNanos = System.nanoTime() + OLDER_NANOS;
-            return null;
         }
         throw ClientException.of(reply);
     }

@@ -7,7 +7,6 @@ import io.nextval.client.cluster.Cluster;
 import io.nextval.client.cluster.GroupRoute;
 import io.nextval.client.connection.Exchange;
 import io.nextval.client.connection.Link;
-import io.nextval.client.connection.Peer;
 import io.nextval.wire.InOrder;
 import io.nextval.wire.Result;
 import io.nextval.wire.Retry;
@@ -45,10 +44,6 @@ import java.util.Set;
  * round sends all calls of a sequence to the same group, so a slot move redirects them together. A
  * call that fails for a passing reason, such as a timeout, ends the later calls of its sequence,
  * because the application may repeat it.
- *
- * <p>A node before 0.7.0 gets a frame for each call. It proposes them in order once it is a ready
- * leader and has parsed their statement, so it must answer one call before it gets a retried round.
- * Under overload, it can still refuse a call and accept a later one.
  */
 final class KeyBatch {
     private final Cluster cluster;
@@ -62,9 +57,6 @@ final class KeyBatch {
     private final List<KeyCall> open = new ArrayList<>();
 
     private boolean slotMoved;
-
-    /** The only call of the last round, if it had only one. */
-    private @Nullable KeyCall alone;
 
     /** Prepares the call with an index. */
     interface Calls {
@@ -133,8 +125,6 @@ final class KeyBatch {
             return;
         }
         KeyCall first = open.get(0);
-        Peer ready = alone == null ? null : alone.request().answeredBy();
-        alone = first;
         if (slotMoved || !hasLeader(first)) {
             slotMoved = false;
             cluster.discovery().refresh(null, deadline);
@@ -145,23 +135,15 @@ final class KeyBatch {
             try (Round round = new Round()) {
                 for (KeyCall call : open) {
                     run(round::add, call);
-                    if (outcomes.containsKey(call)
-                            || !keepsOrder(call.request().attempt(), ready)) {
+                    if (outcomes.containsKey(call)) {
                         break;
                     }
-                    alone = null;
                 }
             }
         } else {
             run(KeyCall::retryAlone, first);
         }
         open.removeIf(outcomes::containsKey);
-    }
-
-    private static boolean keepsOrder(@Nullable Exchange attempt, @Nullable Peer ready) {
-        return attempt == null
-                || attempt.link.welcome().version() >= InOrder.VERSION
-                || attempt.link.peer().equals(ready);
     }
 
     /** Ends the calls that would overtake one whose failure may pass. */

@@ -56,10 +56,8 @@ import java.util.Set;
  *       number. "Permission denied", for example, says nothing about the earlier attempt.
  * </ol>
  *
- * <p>The argument has two limits. It does not cover an attempt that a node executes only after the
- * call has ended and the name has changed; that would require the id in the log command. And while
- * the cluster has nodes that cannot look up an id, the call retries by name, and compares only the
- * ids in {@link Granted} responses.
+ * <p>The argument does not cover an attempt that a node executes only after the call has ended and
+ * the name has changed; that would require the id in the log command.
  */
 public final class KeyCall {
     private static final String SAME_NUMBER =
@@ -85,7 +83,6 @@ public final class KeyCall {
     /** The definite response, between {@link #awaitAttempt} and {@link #conclude}. */
     private @Nullable Frame response;
 
-    private boolean pinned;
     private long pinnedId = SequenceIdentity.UNKNOWN;
 
     /** Whether the call was in doubt when it left an earlier owner of the slot. */
@@ -134,11 +131,10 @@ public final class KeyCall {
 
     /** Queues the request if that needs no waiting; returns null otherwise. */
     @Nullable Exchange offer() {
-        if (!pinned) {
+        if (!isPinned()) {
             pinnedId = sequence.recentId();
-            pinned = pinnedId != SequenceIdentity.UNKNOWN;
         }
-        return pinned ? call.offer() : null;
+        return isPinned() ? call.offer() : null;
     }
 
     /** As {@link #await}, for a call that may share a log entry with those of other callers. */
@@ -203,7 +199,7 @@ public final class KeyCall {
 
     /** Returns whether {@link #conclude} needs the identity of {@link #name}. */
     boolean needsLookup() {
-        return comparesIds() && !(response instanceof Granted && key != null);
+        return isInDoubt() && !(response instanceof Granted && key != null);
     }
 
     /**
@@ -251,34 +247,30 @@ public final class KeyCall {
     }
 
     private void pin() throws ClientException {
-        if (pinned) {
+        if (isPinned()) {
             return;
         }
         pinnedId = sequence.recentId();
         if (pinnedId == SequenceIdentity.UNKNOWN) {
             pinnedId = idOf(identities.of(name(), deadline));
         }
-        pinned = true;
     }
 
-    private @Nullable SequenceIdentity lookUp(SequenceRef name) throws ClientException {
+    private boolean isPinned() {
+        return pinnedId != SequenceIdentity.UNKNOWN;
+    }
+
+    private SequenceIdentity lookUp(SequenceRef name) throws ClientException {
         return identities.shared(name, deadline);
     }
 
-    private long idOf(@Nullable SequenceIdentity now) {
-        if (now == null) {
-            return SequenceIdentity.UNKNOWN;
-        }
+    private long idOf(SequenceIdentity now) {
         sequence.setRecentId(now.id());
         return now.id();
     }
 
     private boolean isInDoubt() {
         return movedInDoubt || call.earlierAttemptUnknown();
-    }
-
-    private boolean comparesIds() {
-        return isInDoubt() && pinnedId != SequenceIdentity.UNKNOWN;
     }
 
     private ClientException withDoubt(ClientException e) {
@@ -337,7 +329,7 @@ public final class KeyCall {
     }
 
     private void checkNameIfInDoubt(Identities names) throws ClientException {
-        if (!comparesIds()) {
+        if (!isInDoubt()) {
             return;
         } else if (deadline.isOver()) {
             throw timedOut(call.reason(), true);
@@ -358,8 +350,7 @@ public final class KeyCall {
     }
 
     private void checkId(long id) throws ClientException {
-        boolean comparable = id != SequenceIdentity.UNKNOWN && pinnedId != SequenceIdentity.UNKNOWN;
-        if (comparable && (id != pinnedId || id == SequenceIdentity.MISSING)) {
+        if (id != pinnedId || id == SequenceIdentity.MISSING) {
             throw new ClientException(
                     new Failure(
                             ClientException.NO_ANSWER,
@@ -395,10 +386,10 @@ public final class KeyCall {
         routedTo = owner;
         RetryingCall.Guard guard = () -> checkNameIfInDoubt(this::lookUp);
         if (key == null || owner == null) {
-            return RetryingCall.ofKey(cluster, owner, text, null, guard);
+            return RetryingCall.ofKey(cluster, owner, text, guard);
         }
         SequenceRef name = name();
         NumberFor request = new NumberFor(owner.number(), name.schema(), name.name(), key);
-        return RetryingCall.ofKey(cluster, owner, request, text, guard);
+        return RetryingCall.ofKey(cluster, owner, request, guard);
     }
 }

@@ -42,7 +42,7 @@ final class SharedLookups {
     }
 
     /** Returns what {@code source} returns, in this thread or another. */
-    @Nullable SequenceIdentity of(SequenceRef name, Deadline deadline, Identities source)
+    SequenceIdentity of(SequenceRef name, Deadline deadline, Identities source)
             throws ClientException {
         Lookup own = new Lookup();
         while (true) {
@@ -58,7 +58,7 @@ final class SharedLookups {
         }
     }
 
-    private @Nullable SequenceIdentity send(
+    private SequenceIdentity send(
             Lookup own,
             @Nullable Lookup previous,
             SequenceRef name,

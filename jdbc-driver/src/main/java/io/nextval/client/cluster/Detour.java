@@ -22,9 +22,6 @@ import java.util.concurrent.locks.ReentrantLock;
  * <p>A forwarded link has its own TLS session and login at the target, and the forwarding node
  * neither answers nor repeats a request. So the link differs from a direct one only in its speed,
  * and its loss is that of any link.
- *
- * <p>A node before 0.5.0 ignores the request and welcomes the client itself. Behind a load balancer
- * that is still progress, because each attempt may lead to another node.
  */
 final class Detour {
     /** Each attempt costs a login, so the pause between two races doubles within these bounds. */
@@ -103,19 +100,12 @@ final class Detour {
 
     private Link open(Endpoint entry, InetAddress address, ConnectAttempt attempt)
             throws IOException, ClientException {
-        Link link;
         try {
-            link = openWithEitherName(entry, address, attempt);
+            return openWithEitherName(entry, address, attempt);
         } catch (ClientException e) {
             rejection = new Rejection(e, System.nanoTime());
             throw e;
         }
-        String found = link.welcome().nodeId();
-        if (!found.equals(target.id())) {
-            cluster.adopt(link);
-            throw new IOException("is node " + found + ", which must be upgraded to forward");
-        }
-        return link;
     }
 
     /**

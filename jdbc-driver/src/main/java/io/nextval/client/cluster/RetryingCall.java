@@ -10,7 +10,6 @@ import io.nextval.client.connection.Peer;
 import io.nextval.wire.Execute;
 import io.nextval.wire.Failure;
 import io.nextval.wire.Frame;
-import io.nextval.wire.NumberFor;
 import io.nextval.wire.Redirect;
 import io.nextval.wire.RedirectReason;
 import io.nextval.wire.Retry;
@@ -89,9 +88,6 @@ public final class RetryingCall {
 
     private final Backoff backoff = new Backoff();
 
-    /** Sent instead of a {@link NumberFor} to a node whose protocol version lacks that frame. */
-    private @Nullable Execute fallback;
-
     /** Null unless this is a call with a key. */
     private @Nullable Guard guard;
 
@@ -149,11 +145,7 @@ public final class RetryingCall {
     }
 
     private Exchange attemptOn(Link link) {
-        Frame frame =
-                fallback != null && link.welcome().version() < NumberFor.VERSION
-                        ? fallback
-                        : request;
-        Exchange attempt = new Exchange(link, frame, Thread.currentThread());
+        Exchange attempt = new Exchange(link, request, Thread.currentThread());
         cluster.discovery().poll(link, attempt.sentNanos);
         Node target = link.isForwarded() ? cluster.node(link.welcome().nodeId()) : null;
         if (target != null) {
@@ -162,19 +154,10 @@ public final class RetryingCall {
         return attempt;
     }
 
-    /**
-     * Creates a call for the number of a key.
-     *
-     * @param fallback the text for older nodes if the request is a {@link NumberFor}, else null
-     */
+    /** Creates a call for the number of a key. */
     public static RetryingCall ofKey(
-            Cluster cluster,
-            @Nullable GroupRoute group,
-            Frame request,
-            @Nullable Execute fallback,
-            Guard guard) {
+            Cluster cluster, @Nullable GroupRoute group, Frame request, Guard guard) {
         RetryingCall call = new RetryingCall(cluster, group, request);
-        call.fallback = fallback;
         call.guard = guard;
         return call;
     }

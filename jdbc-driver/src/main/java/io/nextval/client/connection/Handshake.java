@@ -30,9 +30,6 @@ import javax.net.ssl.SSLException;
 
 /** Opens a link: connects, starts TLS, sends Hello, logs in, and checks the Welcome. */
 public final class Handshake {
-    /** The oldest version of the protocol that this client speaks. */
-    private static final int VERSION_MIN = 4;
-
     private static final String WRONG_PASSWORD = "28P01";
 
     /** The peer answered, but is not the expected Nextval server. */
@@ -85,7 +82,7 @@ public final class Handshake {
 
     /**
      * Opens a link to the target, through the node at this address. The link leads to that node
-     * itself if the target is null, if the node is the target, or if it is too old to forward.
+     * itself if the target is null, or if the node is the target.
      */
     public static Link open(
             Endpoint endpoint,
@@ -144,9 +141,11 @@ public final class Handshake {
                                 deadline);
                 talk = new Conversation(secured, deadline);
                 answer = logIn(settings, null, secured, talk);
-                requireTarget(target, checked(answer));
             }
             Welcome welcome = checked(answer);
+            if (target != null) {
+                requireTarget(target, welcome);
+            }
             socket.opened();
             int tickMillis = Math.max(5, Math.min(100, settings.answerTimeoutMillis() / 8));
             Link link =
@@ -236,12 +235,13 @@ public final class Handshake {
         if (!(answer instanceof Welcome welcome)) {
             throw new Mismatch("is not a Nextval server: it answered Hello with " + answer);
         }
-        if (welcome.version() < VERSION_MIN || welcome.version() > WireLimits.VERSION_MAX) {
+        if (welcome.version() < WireLimits.VERSION_MIN
+                || welcome.version() > WireLimits.VERSION_MAX) {
             throw new Mismatch(
                     "uses protocol version "
                             + welcome.version()
                             + ", but this driver supports versions "
-                            + VERSION_MIN
+                            + WireLimits.VERSION_MIN
                             + " to "
                             + WireLimits.VERSION_MAX);
         }
@@ -264,7 +264,7 @@ public final class Handshake {
         }
         properties.put(Hello.MARK_REFUSALS, "true");
         return new Hello(
-                VERSION_MIN,
+                WireLimits.VERSION_MIN,
                 WireLimits.VERSION_MAX,
                 "nextval-jdbc/" + DriverVersion.TEXT,
                 properties);

@@ -4,7 +4,6 @@ import io.nextval.client.ClientLimits;
 import io.nextval.client.Deadline;
 import io.nextval.client.settings.Endpoint;
 import io.nextval.wire.Envelope;
-import io.nextval.wire.Execute;
 import io.nextval.wire.Frame;
 import io.nextval.wire.Goodbye;
 import io.nextval.wire.InOrder;
@@ -180,19 +179,17 @@ public final class Link {
     }
 
     /**
-     * Sends draws with idempotency keys, so that a node of this release executes them in this order
-     * or not at all; see {@link InOrder}. An older node gets them one after another. Each exchange
-     * will end. If one is not sent, neither is any after it. The caller must call {@link #flush}.
+     * Sends draws with idempotency keys, so that the node executes them in this order or not at
+     * all; see {@link InOrder}. Each exchange will end. If one is not sent, neither is any after
+     * it. The caller must call {@link #flush}.
      */
     public void enqueueInOrder(List<Exchange> exchanges, Deadline deadline) {
         int sent = 0;
         try {
-            if (welcome.version() >= InOrder.VERSION && exchanges.size() > 1) {
+            if (exchanges.size() > 1) {
                 sent = writeInOrder(exchanges, deadline);
-            } else {
-                while (sent < exchanges.size() && enqueue(exchanges.get(sent), deadline)) {
-                    sent++;
-                }
+            } else if (enqueue(exchanges.get(0), deadline)) {
+                sent = 1;
             }
         } finally {
             for (Exchange unsent : exchanges.subList(sent, exchanges.size())) {
@@ -237,11 +234,7 @@ public final class Link {
         }
         boolean sent = false;
         try {
-            Frame request =
-                    exchange.request instanceof Execute execute
-                            ? execute.forVersion(welcome.version())
-                            : exchange.request;
-            sent = send.test(FrameCodec.encode(exchange.requestId, request));
+            sent = send.test(FrameCodec.encode(exchange.requestId, exchange.request));
         } finally {
             if (!sent && abandon(exchange)) {
                 exchange.lose(new NotSent("not sent"));

@@ -8,6 +8,7 @@ import io.nextval.wire.WireException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.regex.Pattern;
 
 /**
  * Explains what a peer has sent in place of a handshake. Each message can follow the peer's name in
@@ -16,7 +17,8 @@ import java.nio.charset.StandardCharsets;
 final class Refusals {
     static final String CLIENT_PORT = "use a node's client port, 7650 by default";
 
-    // The Goodbye of either case has the SQLSTATE 08P01, so only its reason tells them apart.
+    // The Goodbye of each case has the SQLSTATE 08P01, so only its reason tells them apart.
+    private static final Pattern OLD_NODE = Pattern.compile("this server 1 to [1-6];");
     private static final String NO_TLS = "does not support TLS";
     private static final String TOO_SLOW = "did not complete within";
 
@@ -29,6 +31,9 @@ final class Refusals {
                     "timed out while it waited for this client: "
                             + goodbye.reason()
                             + "; check the network, and whether this JVM gets enough processor time");
+        } else if (OLD_NODE.matcher(goodbye.reason()).find()) {
+            return new Handshake.Mismatch(
+                    "runs a release before 0.7.0, which is too old for this client; stop all nodes, upgrade them and start them, or use the driver and the commands of the cluster's release");
         }
         return goodbye.sqlState().equals(WireException.PROTOCOL_VIOLATION)
                 ? new Handshake.Mismatch("refused the connection: " + goodbye.reason())

@@ -58,13 +58,7 @@ record SequenceFacts(boolean plain, long epoch, long increment, long end) {
             throws ClientException {
         Map<List<Object>, Map<String, Object>> rows = new HashMap<>();
         query(client, "sequences", sequences, deadline, rows);
-        try {
-            query(client, "sequence_usage", sequences, deadline, rows);
-        } catch (ClientException e) {
-            if (!e.sqlState().equals("42P01")) { // the first releases have no such view
-                throw e;
-            }
-        }
+        query(client, "sequence_usage", sequences, deadline, rows);
         return sequences.stream()
                 .map(each -> of(rows.getOrDefault(List.of(each.schema(), each.name()), Map.of())))
                 .toList();
@@ -83,7 +77,7 @@ record SequenceFacts(boolean plain, long epoch, long increment, long end) {
                 plain, row.get("epoch") instanceof Long epoch ? epoch : 0, increment, end);
     }
 
-    /** Adds the columns that are not null to the row of each name. Older releases have fewer. */
+    /** Adds the columns that are not null to the row of each name. */
     private static void query(
             Client client,
             String view,

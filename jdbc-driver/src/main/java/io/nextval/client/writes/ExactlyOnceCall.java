@@ -49,7 +49,7 @@ public final class ExactlyOnceCall {
 
     /**
      * The SQLSTATEs that say nothing about an earlier attempt even without a node's mark: an
-     * unknown user, an incomplete upgrade and an internal error. Nodes before 0.5.0 mark nothing.
+     * unknown user, an incomplete upgrade and an internal error.
      */
     private static final Set<String> INCONCLUSIVE = Set.of("28000", "NV007", "XX000");
 

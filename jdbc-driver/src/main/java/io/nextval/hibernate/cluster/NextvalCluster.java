@@ -366,18 +366,7 @@ public final class NextvalCluster {
             }
             if (step(connection, sequence) == null) {
                 wanted.checkCreatable();
-                try {
-                    statement.execute(wanted.createSql(sequence, startWith));
-                } catch (SQLException e) {
-                    throw wanted.summarizeAfter() != null && "42601".equals(e.getSQLState())
-                            ? new SQLException(
-                                    e.getMessage()
-                                            + ". summarizeAfter requires release 0.5.0 on all nodes; upgrade them, or remove it from "
-                                            + wanted.where(),
-                                    e.getSQLState(),
-                                    e)
-                            : e;
-                }
+                statement.execute(wanted.createSql(sequence, startWith));
             }
         }
     }

@@ -28,8 +28,8 @@ public final class OptimizerClaim {
     private static final String REPLACE = "nextval.replaceOptimizer";
     public static final String OVERLAP = "23P01";
 
-    /** The answers of an older node, and of one that has no room for the record. */
-    private static final Set<String> UNRECORDED = Set.of("42601", "53200", "54000");
+    /** The answers of a cluster that has no room for the record. */
+    private static final Set<String> UNRECORDED = Set.of("53200", "54000");
 
     /** To skip more values than this takes {@code advance}, and so the privilege UPDATE. */
     private static final BigInteger DRAWN_MAX = BigInteger.valueOf(1_000);
@@ -149,7 +149,7 @@ public final class OptimizerClaim {
     private void warn(SequenceName sequence, SQLException cause) {
         LOGGER.log(
                 warned || optimizer.equals(IdOptimizer.NONE) ? Level.FINE : Level.WARNING,
-                "the Nextval cluster could not record that sequence {0} is used with the optimizer {1}, so make sure that all its applications use that one; nodes before 0.5.0 keep no such records: {2}",
+                "the Nextval cluster could not record that sequence {0} is used with the optimizer {1}, so make sure that all its applications use that one: {2}",
                 new Object[] {sequence, optimizer, cause.getMessage()});
         warned = true;
     }

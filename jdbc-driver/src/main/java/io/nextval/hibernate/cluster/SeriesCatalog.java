@@ -37,7 +37,6 @@ final class SeriesCatalog {
         }
     }
 
-    /** Older releases have fewer columns. */
     private static SeriesOptions options(ResultSet row) throws SQLException {
         Map<String, String> set = new HashMap<>();
         for (int column = 1; column <= row.getMetaData().getColumnCount(); column++) {

@@ -442,7 +442,7 @@ public final class Evaluation {
         return number;
     }
 
-    /** Looks the id up if the response has none, as one with warnings in protocol version 5. */
+    /** Looks the id up if the response has none, as that of a wrapping URL. */
     private void rememberSet(int index, long reportedId, long number, Deadline deadline) {
         try {
             SequenceIdentity now =

@@ -23,8 +23,8 @@ import java.util.concurrent.atomic.AtomicLong;
  * <p>A number belongs to a sequence, but statements use names, and any session can give a name to
  * another sequence. So each number is stored with its sequence's id, and {@link #verified} returns
  * it only if the name still has that id. A draw or {@code setval} with another id starts a new
- * entry, and leaves the old one to {@code lastval}. Where nodes are too old to report an id, the
- * name alone decides.
+ * entry, and leaves the old one to {@code lastval}. Where a response has no id, the name alone
+ * decides.
  *
  * <p>Drawing one value costs one ordered write: the sequence's number is found through the program
  * that drew last, and which sequence was drawn from last is written only when it changes.

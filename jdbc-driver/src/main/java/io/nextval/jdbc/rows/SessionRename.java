@@ -58,10 +58,7 @@ public final class SessionRename {
             SequenceIdentity toAfter = identities.of(to, deadline);
             SequenceIdentity fromAfter = identities.of(from, deadline);
             int assignedInFromSlot = from.slot() == to.slot() ? 1 : 0;
-            if (toAfter == null || fromAfter == null) {
-                numbers.rename(from, fromBefore.id(), to, UNKNOWN);
-                return;
-            } else if (toAfter.id() != SequenceIdentity.MISSING
+            if (toAfter.id() != SequenceIdentity.MISSING
                     && toAfter.idsAssigned() == toBefore.idsAssigned() + 1
                     && fromAfter.idsAssigned() == fromBefore.idsAssigned() + assignedInFromSlot) {
                 numbers.rename(from, fromBefore.id(), to, toAfter.id());

@@ -335,7 +335,7 @@ public final class AccountCalls {
         return SummaryAge.parse(options(required(sequence)).getOrDefault(SummaryAge.COLUMN, ""));
     }
 
-    /** The row of {@code nextval.sequences}, by column. Older releases have fewer columns. */
+    /** The row of {@code nextval.sequences}, by column. */
     Map<String, String> options(SequenceName sequence) throws SQLException {
         Map<String, String> options = new LinkedHashMap<>();
         try (Connection connection = cluster.open();

@@ -9,7 +9,6 @@ import java.util.List;
 
 /** The statements about summarized ranges. Thread-safe. */
 public final class RangeCalls {
-    private static final String UNDEFINED_COLUMN = "42703";
     private static final String SELECT =
             "SELECT number, last_number, \"count\", first_date, last_date"
                     + AccountCalls.OF_SEQUENCE
@@ -41,21 +40,13 @@ public final class RangeCalls {
         return ranges;
     }
 
-    /** A node before 0.5.0 lacks the columns, and while a cluster has one, it has no summaries. */
     private List<Range> select(SequenceName sequence, String condition, List<Object> more)
             throws SQLException {
         List<Object> values = new ArrayList<>(List.of(sequence.schema(), sequence.name()));
         values.addAll(more);
-        try {
-            return calls.query(SELECT + condition, values, AccountCalls.READ_SECONDS).stream()
-                    .map(RangeCalls::range)
-                    .toList();
-        } catch (SQLException e) {
-            if (!UNDEFINED_COLUMN.equals(e.getSQLState())) {
-                throw e;
-            }
-            return List.of();
-        }
+        return calls.query(SELECT + condition, values, AccountCalls.READ_SECONDS).stream()
+                .map(RangeCalls::range)
+                .toList();
     }
 
     private static Range range(List<String> row) {

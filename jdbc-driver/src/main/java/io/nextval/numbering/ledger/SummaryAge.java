@@ -9,7 +9,7 @@ import java.time.Duration;
 
 /** The age of SUMMARIZE AFTER. */
 public record SummaryAge(long seconds) {
-    /** The column of {@code nextval.sequences}, which nodes before 0.5.0 lack. */
+    /** The column of {@code nextval.sequences}. */
     static final String COLUMN = "summarize_after";
 
     /** The default of KEEP KEYS, below which the age cannot be by itself. */

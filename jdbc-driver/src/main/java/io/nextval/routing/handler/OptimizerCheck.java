@@ -24,8 +24,8 @@ final class OptimizerCheck {
             StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
     private static final int TEXTS_MAX = 1_000;
 
-    /** The answers of an older node, and of one that has no room for the record. */
-    private static final Set<String> UNRECORDED = Set.of("42601", "53200", "54000");
+    /** The answers of a cluster that has no room for the record. */
+    private static final Set<String> UNRECORDED = Set.of("53200", "54000");
 
     private final ClusterSession cluster;
     private final String optimizer;

@@ -12,7 +12,6 @@ import io.nextval.wire.Next;
 import io.nextval.wire.NextByName;
 import io.nextval.wire.NumberFor;
 import io.nextval.wire.Ping;
-import io.nextval.wire.Prepare;
 import io.nextval.wire.Register;
 import io.nextval.wire.Reserve;
 import io.nextval.wire.SaslInitial;
@@ -46,11 +45,6 @@ final class ClientFrames {
             case FrameType.IN_ORDER ->
                     out.list(((InOrder) frame).requests(), ClientFrames::enclosed);
             case FrameType.HELLO -> hello((Hello) frame, out);
-            case FrameType.PREPARE -> {
-                Prepare prepare = (Prepare) frame;
-                out.string(prepare.schema());
-                out.string(prepare.sql());
-            }
             case FrameType.REGISTER -> {
                 Register register = (Register) frame;
                 out.unsigned(register.group());
@@ -97,7 +91,6 @@ final class ClientFrames {
                     new NumberFor(in.unsignedInt(), in.string(), in.string(), in.string());
             case FrameType.IN_ORDER -> inOrder(in);
             case FrameType.HELLO -> hello(in);
-            case FrameType.PREPARE -> new Prepare(in.string(), in.string());
             case FrameType.REGISTER -> new Register(in.unsignedInt(), in.uuid());
             case FrameType.EXECUTE -> execute(in);
             case FrameType.SET_VALUE ->

@@ -1,5 +1,6 @@
 package io.nextval.wire.codec;
 
+import io.nextval.wire.Notice;
 import io.nextval.wire.Program;
 import io.nextval.wire.SequenceRef;
 import io.nextval.wire.WireException;
@@ -31,7 +32,7 @@ final class ProgramFields {
         out.signed(program.slot());
         out.list(program.parameterTypes(), WireWriter::string);
         out.list(program.nameParameters(), (w, parameter) -> w.unsigned(parameter));
-        out.list(program.sequences(), PlanFields::sequence);
+        out.list(program.sequences(), ProgramFields::sequence);
         out.list(
                 program.columns(),
                 (w, column) -> {
@@ -51,7 +52,7 @@ final class ProgramFields {
                         w.string(value);
                     }
                 });
-        out.list(program.notices(), PlanFields::notice);
+        out.list(program.notices(), ProgramFields::notice);
     }
 
     static Program read(WireReader in) {
@@ -65,7 +66,7 @@ final class ProgramFields {
         List<String> parameterTypes = in.list(WireReader::string);
         int parameters = parameterTypes.size();
         List<Integer> names = in.list(WireReader::unsignedInt);
-        List<SequenceRef> sequences = in.list(PlanFields::sequence);
+        List<SequenceRef> sequences = in.list(ProgramFields::sequence);
         ColumnSourceFields sources = new ColumnSourceFields(sequences.size(), parameters);
         List<ProgramColumn> columns =
                 in.list(r -> new ProgramColumn(r.string(), r.string(), sources.read(r)));
@@ -88,14 +89,14 @@ final class ProgramFields {
                                         r.choice(ACTIONS),
                                         r.string(),
                                         r.bool() ? r.string() : null)),
-                in.list(PlanFields::notice));
+                in.list(ProgramFields::notice));
     }
 
     /** Without inputs, the flags are the bool that versions 2 to 4 have in their place. */
     private static void rows(RowSource rows, WireWriter out) {
         out.u8((rows.series() ? SERIES : 0) | (rows.inputs().isEmpty() ? 0 : INPUTS));
-        PlanFields.bound(rows.from(), out);
-        PlanFields.bound(rows.to(), out);
+        bound(rows.from(), out);
+        bound(rows.to(), out);
         if (!rows.inputs().isEmpty()) {
             out.list(rows.inputs(), (w, input) -> ColumnSourceFields.write(input, w));
         }
@@ -106,8 +107,8 @@ final class ProgramFields {
         if (flags > (SERIES | INPUTS)) {
             throw new WireException("unknown flags of rows: " + flags);
         }
-        Bound from = PlanFields.bound(in, parameters);
-        Bound to = PlanFields.bound(in, parameters);
+        Bound from = bound(in, parameters);
+        Bound to = bound(in, parameters);
         int usedByColumns = sources.takeInputsUsed();
         List<ColumnSource> inputs = new ArrayList<>();
         if ((flags & INPUTS) != 0) {
@@ -128,5 +129,46 @@ final class ProgramFields {
         if (used > available) {
             throw new WireException("reference to input " + used + " of " + available);
         }
+    }
+
+    private static void sequence(WireWriter out, SequenceRef sequence) {
+        out.string(sequence.schema());
+        out.string(sequence.name());
+        out.unsigned(sequence.slot());
+    }
+
+    private static SequenceRef sequence(WireReader in) {
+        return new SequenceRef(in.string(), in.string(), slot(in));
+    }
+
+    private static void bound(Bound bound, WireWriter out) {
+        out.bool(bound.parameter());
+        out.signed(bound.value());
+    }
+
+    private static Bound bound(WireReader in, int parameterCount) {
+        Bound bound = new Bound(in.bool(), in.signed());
+        if (bound.parameter() && (bound.value() < 1 || bound.value() > parameterCount)) {
+            throw new WireException(
+                    "bound refers to parameter " + bound.value() + " of " + parameterCount);
+        }
+        return bound;
+    }
+
+    private static int slot(WireReader in) {
+        int slot = in.unsignedInt();
+        if (slot >= WireLimits.SLOTS) {
+            throw new WireException("slot " + slot + " is not below " + WireLimits.SLOTS);
+        }
+        return slot;
+    }
+
+    static void notice(WireWriter out, Notice notice) {
+        out.string(notice.sqlState());
+        out.string(notice.message());
+    }
+
+    static Notice notice(WireReader in) {
+        return new Notice(in.string(), in.string());
     }
 }

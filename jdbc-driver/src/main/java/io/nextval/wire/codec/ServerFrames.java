@@ -7,7 +7,6 @@ import io.nextval.wire.Frame;
 import io.nextval.wire.FrameType;
 import io.nextval.wire.Goodbye;
 import io.nextval.wire.Granted;
-import io.nextval.wire.Plan;
 import io.nextval.wire.Pong;
 import io.nextval.wire.Program;
 import io.nextval.wire.Redirect;
@@ -42,10 +41,9 @@ final class ServerFrames {
             case FrameType.GRANTED -> granted((Granted) frame, out);
             case FrameType.WARNED -> {
                 granted((Granted) frame, out);
-                out.list(((Granted) frame).notices(), PlanFields::notice);
+                out.list(((Granted) frame).notices(), ProgramFields::notice);
             }
             case FrameType.WELCOME -> welcome((Welcome) frame, out);
-            case FrameType.PLAN -> PlanFields.write((Plan) frame, out);
             case FrameType.PROGRAM -> ProgramFields.write((Program) frame, out);
             case FrameType.REGISTERED -> out.unsigned(((Registered) frame).registration());
             case FrameType.RESULT -> result((Result) frame, out);
@@ -82,9 +80,8 @@ final class ServerFrames {
                             in.count(),
                             in.signed(),
                             wrap(in),
-                            type == FrameType.WARNED ? in.list(PlanFields::notice) : List.of());
+                            type == FrameType.WARNED ? in.list(ProgramFields::notice) : List.of());
             case FrameType.WELCOME -> welcome(in);
-            case FrameType.PLAN -> PlanFields.read(in);
             case FrameType.PROGRAM -> ProgramFields.read(in);
             case FrameType.REGISTERED -> new Registered(in.unsigned());
             case FrameType.RESULT ->
@@ -92,7 +89,7 @@ final class ServerFrames {
                             in.list(c -> new ResultColumn(c.string(), c.string())),
                             in.list(WireLimits.ROWS_MAX, row -> row.list(WireReader::value)),
                             in.signed(),
-                            in.list(PlanFields::notice));
+                            in.list(ProgramFields::notice));
             case FrameType.TOPOLOGY -> TopologyFields.read(in);
             case FrameType.PONG -> new Pong();
             case FrameType.REDIRECT ->
@@ -164,20 +161,12 @@ final class ServerFrames {
         out.string(welcome.nodeId());
         out.string(welcome.serverVersion());
         out.unsigned(welcome.frameBytesMax());
-        if (welcome.version() >= Welcome.INCARNATION_VERSION) {
-            out.uuid(welcome.incarnation());
-        }
+        out.uuid(welcome.incarnation());
     }
 
     private static Welcome welcome(WireReader in) {
-        int version = in.unsignedInt();
         return new Welcome(
-                version,
-                in.uuid(),
-                in.string(),
-                in.string(),
-                in.unsignedInt(),
-                version >= Welcome.INCARNATION_VERSION ? in.uuid() : Welcome.UNKNOWN);
+                in.unsignedInt(), in.uuid(), in.string(), in.string(), in.unsignedInt(), in.uuid());
     }
 
     private static void result(Result result, WireWriter out) {
@@ -189,7 +178,7 @@ final class ServerFrames {
                 });
         out.list(result.rows(), WireLimits.ROWS_MAX, (w, row) -> w.list(row, WireWriter::value));
         out.signed(result.updateCount());
-        out.list(result.notices(), PlanFields::notice);
+        out.list(result.notices(), ProgramFields::notice);
     }
 
     private static Failure failure(WireReader in) {

@@ -41,21 +41,20 @@ public sealed interface ColumnSource {
     record Opaque() implements ColumnSource {}
 
     /**
-     * The number of an idempotency key, as the only column of a query: {@code number_for}. Since
-     * version 5.
+     * The number of an idempotency key, as the only column of a query: {@code number_for}.
      *
      * @param key a constant or an argument
      */
     record NumberOfKey(int sequence, ColumnSource key) implements ColumnSource {}
 
-    /** The value of one of the row's {@link RowSource#inputs}. Since version 5. */
+    /** The value of one of the row's {@link RowSource#inputs}. */
     record Input(int index) implements ColumnSource {}
 
-    /** The row's number of {@code generate_series}. Since version 5. */
+    /** The row's number of {@code generate_series}. */
     record SeriesValue() implements ColumnSource {}
 
     /**
-     * An operator, function or cast. The arguments call no sequence function. Since version 5.
+     * An operator, function or cast. The arguments call no sequence function.
      *
      * @param typeName the type of the result
      */
@@ -68,7 +67,7 @@ public sealed interface ColumnSource {
 
     /**
      * {@code min}, {@code max}, {@code count} or {@code array_agg} over all rows. A program that
-     * has an aggregate returns one row. Since version 5.
+     * has an aggregate returns one row.
      */
     record Aggregate(String function, ColumnSource argument) implements ColumnSource {}
 }

@@ -6,9 +6,9 @@ import java.util.List;
  * How many rows a plan makes: one, or with {@code series} one for each number from {@code from} to
  * {@code to}.
  *
- * @param inputs since version 5: the sequence calls of each row, in order, from which the columns
- *     are computed; empty if the columns call the sequences themselves. In a program that asks for
- *     names, these are the expressions of the computed names.
+ * @param inputs the sequence calls of each row, in order, from which the columns are computed;
+ *     empty if the columns call the sequences themselves. In a program that asks for names, these
+ *     are the expressions of the computed names.
  */
 public record RowSource(boolean series, Bound from, Bound to, List<ColumnSource> inputs) {
     /** Exactly one row. */

@@ -4,8 +4,7 @@
  * <p>The driver sends a statement in {@link io.nextval.wire.Compile} and receives a {@link
  * io.nextval.wire.Program}, which it caches by the statement's text. A program has a kind, a row
  * count, its effects on the session, and columns. The {@link ColumnSource} of a column is a
- * sequence's next or last value, a parameter or a constant. {@link PlanKind} and {@link PlanColumn}
- * belong to the less expressive {@link io.nextval.wire.Plan} of protocol version 1.
+ * sequence's next or last value, a parameter or a constant.
  *
  * <p>Do not reorder enum constants: the protocol encodes their positions. A column refers to its
  * sequence by an index into the program's list; the codec validates that index, so that no value

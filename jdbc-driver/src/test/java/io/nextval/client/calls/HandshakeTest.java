@@ -41,7 +41,15 @@ class HandshakeTest {
     @Test
     void refusesAServerOfAnotherProtocolVersion() {
         cluster.node(0).version(1);
-        assertRefused("08P01", "uses protocol version 1, but this driver supports versions 4 to 7");
+        assertRefused("08P01", "uses protocol version 1, but this driver supports versions 7 to 7");
+    }
+
+    @Test
+    void saysHowToUpgradeAClusterThatIsTooOld() {
+        String reason =
+                "the client speaks protocol versions 7 to 7, this server 1 to 6; use a driver of a matching version";
+        cluster.node(0).script(hello -> new Say(new Goodbye("08P01", reason)));
+        assertRefused("08P01", "runs a release before 0.7.0", "stop all nodes, upgrade them");
     }
 
     @Test

@@ -14,11 +14,8 @@ import io.nextval.wire.Execute;
 import io.nextval.wire.Failure;
 import io.nextval.wire.Frame;
 import io.nextval.wire.Granted;
-import io.nextval.wire.InOrder;
 import io.nextval.wire.NumberFor;
 import io.nextval.wire.Pong;
-import io.nextval.wire.Redirect;
-import io.nextval.wire.RedirectReason;
 import io.nextval.wire.Result;
 import io.nextval.wire.Retry;
 import io.nextval.wire.program.ResultColumn;
@@ -56,7 +53,6 @@ class KeyBatchRetryTest {
     private final AtomicInteger draws = new AtomicInteger();
     private final AtomicInteger lookups = new AtomicInteger();
     private Client client = cluster.patientClient();
-    private volatile boolean looksUp = true;
 
     enum Fault {
         CRASH,
@@ -181,28 +177,6 @@ class KeyBatchRetryTest {
         assertThat(lookups).hasValueLessThanOrEqualTo(10);
     }
 
-    /**
-     * Such a node executes each frame by itself, so the driver must not send it a round too early.
-     */
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void keepsTheOrderAtAnOlderLeaderThatIsNotReady(boolean asText) throws Exception {
-        cluster.node(0).version(InOrder.VERSION - 1);
-        cluster.node(1).version(InOrder.VERSION - 1);
-        script(
-                draw -> {
-                    if (draw == HALF + 1) {
-                        cluster.leader(1);
-                    }
-                    return draw > KEYS && draw <= KEYS + 3
-                            ? new Say(new Redirect(RedirectReason.NOT_READY, 1, ""))
-                            : new Obey();
-                });
-
-        assertInOrder(start(asText, "a").get());
-        assertThat(cluster.node(1).orderedFrames()).isZero();
-    }
-
     @Test
     void sendsARoundAsOneFrame() throws Exception {
         script(draw -> new Obey());
@@ -287,15 +261,6 @@ class KeyBatchRetryTest {
     }
 
     @Test
-    void retriesByNameIfTheNodesCannotLookUpIds() throws Exception {
-        looksUp = false;
-        script(KeyBatchRetryTest::firstRoundLost);
-
-        assertInOrder(start(true, "a").get());
-        assertThat(lookups).hasValue(1);
-    }
-
-    @Test
     void letsOneCallWaitForANodeThatKeepsRefusing() throws Exception {
         Say busy = new Say(new Failure("53000", Retry.SAFE, "too many wait", "", "", 0));
         script(draw -> draw <= 2 * KEYS + 5 ? busy : new Obey());
@@ -324,9 +289,6 @@ class KeyBatchRetryTest {
                                     : step;
                         } else if (request instanceof Execute) {
                             lookups.incrementAndGet();
-                            return looksUp
-                                    ? new Obey()
-                                    : new Say(new Failure("42601", Retry.NEVER, "?", "", "", 0));
                         }
                         return new Obey();
                     });

@@ -62,8 +62,6 @@ class KeyCallTest {
     private static final long SECONDS_20 = TimeUnit.SECONDS.toNanos(20);
     private static final String SQL = "select number_for('orders', ?) as id";
 
-    private static final Failure SYNTAX_ERROR = failure("42601", Retry.NEVER);
-
     private final ScriptedCluster cluster = new ScriptedCluster(1);
     private final ScriptedNode node = cluster.node(0);
     private final Client client = new Client(cluster.settings(30_000));
@@ -276,24 +274,6 @@ class KeyCallTest {
     }
 
     @Test
-    void retriesByNameIfTheNodesCannotLookUpIds() throws ClientException {
-        PreparedProgram program = connect();
-        AtomicInteger attempts = new AtomicInteger();
-        node.script(
-                request -> {
-                    if (isLookup(request)) {
-                        return new Say(SYNTAX_ERROR);
-                    }
-                    return request instanceof NumberFor && attempts.incrementAndGet() == 1
-                            ? new Drop(true)
-                            : new Obey();
-                });
-
-        assertThat(run(program, "a")).isEqualTo(row(1));
-        assertThat(node.requests(Execute.class)).hasSize(1);
-    }
-
-    @Test
     void followsItsSlotToAnotherGroup() throws ClientException {
         PreparedProgram program = connect();
         assertThat(run(program, "a")).isEqualTo(row(1));
@@ -305,19 +285,6 @@ class KeyCallTest {
                 .extracting(NumberFor::group)
                 .startsWith(1, 1, 1)
                 .endsWith(2);
-    }
-
-    @Test
-    void sendsTheTextToAnOlderNode() throws ClientException {
-        node.version(NumberFor.VERSION - 1);
-        PreparedProgram program = connect();
-        node.script(request -> new Say(isLookup(request) ? SYNTAX_ERROR : row(5)));
-
-        assertThat(run(program, "a")).isEqualTo(row(5));
-        assertThat(node.requests(NumberFor.class)).isEmpty();
-        assertThat(node.requests(Execute.class))
-                .extracting(Execute::sql)
-                .containsExactly(Execute.IDENTIFY, SQL);
     }
 
     @Test

@@ -333,8 +333,8 @@ public final class ScriptedCluster implements Closeable {
                                     new Notice("01000", "CACHE with ORDER is served strictly"));
             return new Result(List.of(), List.of(), 0, notices);
         }
-        if (sql.startsWith("FOR DATABASE ") || sql.equals(Execute.EACH)) { // as older servers do
-            return new Failure("42601", Retry.NEVER, "syntax error", "", "", 1);
+        if (sql.equals(Execute.EACH)) { // the client then sends each statement by itself
+            return new Result(List.of(), List.of(), 0, List.of());
         }
         return new Failure("42710", Retry.NEVER, "no such command", "a detail", "a hint", 3);
     }

@@ -52,7 +52,8 @@ class HandshakeFuzzTest {
             Conversation talk = new Conversation(socket, deadline);
             try {
                 Welcome welcome = Handshake.introduce(SETTINGS, socket, talk);
-                assertThat(welcome.version()).isBetween(4, WireLimits.VERSION_MAX);
+                assertThat(welcome.version())
+                        .isBetween(WireLimits.VERSION_MIN, WireLimits.VERSION_MAX);
                 assertThat(socket.proved()).as("proved").isEqualTo(socket.asked());
             } catch (ClientException e) {
                 assertThat(e.sqlState()).matches("28[0-9A-Z]{3}");

@@ -11,7 +11,6 @@ import io.nextval.wire.Granted;
 import io.nextval.wire.Next;
 import io.nextval.wire.Notice;
 import io.nextval.wire.NumberFor;
-import io.nextval.wire.Prepare;
 import io.nextval.wire.Program;
 import io.nextval.wire.Reserve;
 import io.nextval.wire.Reserved;
@@ -98,7 +97,7 @@ class FrameCodecPropertyTest {
 
     @Property
     void textComesBackEqual(@ForAll("text") String schema, @ForAll("text") String sql) {
-        comesBack(1, new Prepare(schema, sql));
+        comesBack(1, new Compile(schema, sql, List.of()));
     }
 
     @Property

@@ -3,12 +3,12 @@ package io.nextval.wire.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nextval.wire.Compile;
 import io.nextval.wire.Execute;
 import io.nextval.wire.Frame;
 import io.nextval.wire.Granted;
 import io.nextval.wire.Hello;
 import io.nextval.wire.Ping;
-import io.nextval.wire.Prepare;
 import io.nextval.wire.Reserved;
 import io.nextval.wire.SaslContinue;
 import io.nextval.wire.SaslFinal;
@@ -44,9 +44,9 @@ class FrameCodecTest {
         "83 01 ff ff ff ff ff ff ff ff ff 01, is more than the limit of 9223372036854775807",
         "83 01 ff ff ff ff ff ff ff ff ff 02, number has more than 64 bits",
         "83 01 ff ff ff ff ff ff ff ff ff ff 01, number has more than 64 bits",
-        "02 01 05 61, text is cut short at byte 3",
-        "02 01 02 c3 28 00, text is not UTF-8",
-        "02 01 ff ff ff ff 07 00, text is cut short",
+        "0a 01 05 61, text is cut short at byte 3",
+        "0a 01 02 c3 28 00, text is not UTF-8",
+        "0a 01 ff ff ff ff 07 00, text is cut short",
         "06 01 00 04, unknown flags 4",
         "06 01 01 00 00 00 01 07, unknown value tag 7",
         "06 01 01 00 00 00 01 04 01 78, text is not a decimal number",
@@ -68,8 +68,7 @@ class FrameCodecTest {
         "8a 01 00 00 00 00 00 00 00 00 00 02 00 02 01 09, unknown SessionActionKind 9",
         "8a 01 00 00 00 ff ff ff ff 07, list length 2147483647 is more than",
         "06 01 01 00 00 00 ff ff ff ff 07, list length 2147483647 is more than",
-        "82 01 03, unknown PlanKind 3",
-        "82 01 00 80 20, slot 4096 is not below 4096",
+        "8a 01 00 00 00 00 00 01 00 00 80 20, slot 4096 is not below 4096",
         "88 01 04, unknown RedirectReason 4",
         "84 01 01 02 01 02 01 01 02 00, cycle of length 0",
         "0b 01 01 61, text length is cut short",
@@ -112,7 +111,7 @@ class FrameCodecTest {
 
     @Test
     void refusesToEncodeWhatNoPeerWouldTake() {
-        assertThatThrownBy(() -> FrameCodec.encode(1, new Prepare("s", "\ud800")))
+        assertThatThrownBy(() -> FrameCodec.encode(1, new Compile("s", "\ud800", List.of())))
                 .isInstanceOf(WireException.class)
                 .hasMessageContaining("surrogate");
         assertThatThrownBy(() -> FrameCodec.encode(-1, new Ping()))
@@ -131,7 +130,7 @@ class FrameCodecTest {
                 .isInstanceOf(WireException.class)
                 .hasMessageContaining("65536");
         String large = "x".repeat(WireLimits.FRAME_BYTES_MAX);
-        assertThatThrownBy(() -> FrameCodec.encode(1, new Prepare("", large)))
+        assertThatThrownBy(() -> FrameCodec.encode(1, new Compile("", large, List.of())))
                 .isInstanceOf(WireException.class)
                 .hasMessageContaining("16777216");
     }

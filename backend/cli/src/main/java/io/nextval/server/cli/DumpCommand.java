@@ -4,7 +4,6 @@ import io.nextval.server.cli.backup.ClusterDump;
 import io.nextval.server.cli.backup.DumpMargin;
 import io.nextval.server.cli.backup.PrivateFile;
 import io.nextval.server.cli.backup.live.RenamedException;
-import io.nextval.server.cli.backup.live.TransferMark;
 import io.nextval.server.cli.backup.position.MarginRule;
 import io.nextval.server.cli.options.ConnectionOptions;
 import io.nextval.server.cli.options.PasswordOptions;
@@ -109,7 +108,7 @@ final class DumpCommand implements Callable<Integer> {
 
     /** Standard output cannot be taken back, so attempts go to a private temporary file first. */
     private void stream(Connection cluster, Writer out) throws SQLException, IOException {
-        Path spool = TransferMark.read(cluster).supported() ? temporaryFile() : null;
+        Path spool = temporaryFile();
         if (spool == null) {
             dump(cluster, out);
             return;
@@ -180,8 +179,6 @@ final class DumpCommand implements Callable<Integer> {
             case SqlState.INSUFFICIENT_PRIVILEGE ->
                     "the user must be a superuser or the nodes' dump_user, because a dump contains all password"
                             + " verifiers";
-            case SqlState.UNDEFINED_TABLE ->
-                    "the node runs an older version than this command; upgrade all nodes";
             case SqlState.NO_ANSWER -> "a quorum of nodes must be reachable: " + e.getMessage();
             default -> e.getMessage() + " (" + state + ")";
         };

@@ -35,8 +35,6 @@ import picocli.CommandLine.Option;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 
@@ -80,10 +78,6 @@ final class ReconcileCommand implements Callable<Integer> {
                     "Name of the sequence, in SQL syntax. Required unless --documents, a table or --id-file has it.")
     private @Nullable String sequence;
 
-    /** The released spelling of {@code --documents}. */
-    @Option(names = "--from", hidden = true)
-    private List<String> from = new ArrayList<>();
-
     @Mixin private DocumentOptions documents = new DocumentOptions();
     @Mixin private IdFileOption idFiles = new IdFileOption();
     @Mixin private AcceptOption accept = new AcceptOption();
@@ -98,7 +92,6 @@ final class ReconcileCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        from.forEach(documents::add);
         String password = passwords.get("Password: ", streams, environment);
         return idFiles.isGiven() ? reconcileIds(password) : reconcileKeys(password);
     }

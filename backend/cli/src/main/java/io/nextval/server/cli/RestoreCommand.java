@@ -86,10 +86,6 @@ final class RestoreCommand implements Callable<Integer> {
             description = "File that nextval dump of any release has written. Required.")
     private List<Path> dumps = new ArrayList<>();
 
-    /** The released spelling of {@code --dump}. */
-    @Option(names = "--from", hidden = true)
-    private List<Path> releasedDumps = new ArrayList<>();
-
     @Mixin private DocumentOptions documents = new DocumentOptions();
     @Mixin private IdFileOption idFiles = new IdFileOption();
     @Mixin private MarginOptions margins = new MarginOptions();
@@ -130,7 +126,6 @@ final class RestoreCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, SQLException {
-        dumps.addAll(releasedDumps);
         if (dumps.size() != 1) {
             throw DatabaseOptions.usage("name one dump, with --dump FILE");
         }

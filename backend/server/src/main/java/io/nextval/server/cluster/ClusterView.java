@@ -45,7 +45,6 @@ public final class ClusterView {
     private final Readiness readiness;
     private volatile CapacityForecast capacity = CapacityForecast.NONE;
     private volatile MemoryReport memory = MemoryReport.of(HeapPlan.OF_JVM, List.of());
-    private volatile boolean fullWithoutBudget;
 
     ClusterView(
             RaftNode raft,
@@ -132,15 +131,6 @@ public final class ClusterView {
 
     public void setCapacity(CapacityForecast forecast) {
         capacity = forecast;
-    }
-
-    /** Whether the data fills this node's heap while older nodes prevent a budget in the log. */
-    public boolean fullWithoutBudget() {
-        return fullWithoutBudget;
-    }
-
-    public void setFullWithoutBudget(boolean full) {
-        fullWithoutBudget = full;
     }
 
     /** This node's replica of each group, the catalog first. */

@@ -195,7 +195,7 @@ public final class NodeGroups implements AutoCloseable {
                         others::answer,
                         tls,
                         config.security().auth()));
-        // Announce last: peers take a node that answers only this request for the first release.
+        // Announce last: peers would take a failed request for one that this node does not support.
         port.announce(peerList(known));
         boolean founds = known == null && config.peers().size() <= 1;
         if (known == null) {

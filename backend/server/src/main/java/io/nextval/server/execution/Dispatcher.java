@@ -44,7 +44,6 @@ import io.nextval.wire.GetTopology;
 import io.nextval.wire.Next;
 import io.nextval.wire.NextByName;
 import io.nextval.wire.NumberFor;
-import io.nextval.wire.Prepare;
 import io.nextval.wire.Program;
 import io.nextval.wire.Redirect;
 import io.nextval.wire.RedirectReason;
@@ -157,8 +156,6 @@ public final class Dispatcher implements RequestHandler, AutoCloseable {
             replies.reply(requestId, view.topology());
         } else if (request instanceof Compile r) {
             parse(requestId, replies, () -> statements.compile(r, replies.client()));
-        } else if (request instanceof Prepare r) {
-            parse(requestId, replies, () -> statements.prepare(r, replies.client()));
         } else if (request instanceof Execute r) {
             execute(r, requestId, replies);
         } else {
@@ -362,12 +359,6 @@ public final class Dispatcher implements RequestHandler, AutoCloseable {
         GroupReplica replica = view.replica(group);
         if (replica == null) {
             replies.reply(requestId, withoutReplica(group));
-            return;
-        }
-        if (view.fullWithoutBudget()
-                && replica.leading()
-                && replica.lastKnown(state -> MemoryGate.grows(command, state))) {
-            replies.reply(requestId, FailureFrames.fullWithoutBudget());
             return;
         }
         Proposal proposal =

@@ -28,7 +28,6 @@ import io.nextval.wire.RedirectReason;
 import io.nextval.wire.Registered;
 import io.nextval.wire.Reserved;
 import io.nextval.wire.Result;
-import io.nextval.wire.SetValue;
 
 import org.jspecify.annotations.Nullable;
 
@@ -242,19 +241,13 @@ final class WireProposal implements Proposal {
         return new Granted(g.sequenceId(), g.first(), g.count(), g.increment(), g.wrap(), notices);
     }
 
-    /**
-     * Returns the reply for values with a warning. Statements and NumberFor get a row in every
-     * protocol version. The replies to Next, NextByName and SetValue depend on the version.
-     */
+    /** Returns the reply for values with a warning. Statements and NumberFor get a row. */
     private Frame warned(Answer.Granted values, List<Notice> notices) {
         Command asked = command.withoutUser();
-        boolean draws = asked instanceof NextCommand || asked instanceof NextByNameCommand;
-        boolean sets = asked instanceof SetValueCommand;
-        int version = replies.client().version();
-        if ((draws || sets) && version >= Granted.NOTICES_VERSION) {
+        if (asked instanceof NextCommand
+                || asked instanceof NextByNameCommand
+                || asked instanceof SetValueCommand) {
             return granted(values, notices);
-        } else if (draws || (sets && version < SetValue.RESULT_VERSION)) {
-            return granted(values, List.of());
         }
         return CountedAnswer.result("value", values.first(), notices);
     }

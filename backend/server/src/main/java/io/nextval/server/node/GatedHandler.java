@@ -7,7 +7,6 @@ import io.nextval.wire.Compile;
 import io.nextval.wire.Execute;
 import io.nextval.wire.Frame;
 import io.nextval.wire.GetTopology;
-import io.nextval.wire.Prepare;
 import io.nextval.wire.Redirect;
 import io.nextval.wire.RedirectReason;
 
@@ -58,7 +57,6 @@ final class GatedHandler implements RequestHandler {
         boolean forAnyNode =
                 request instanceof GetTopology
                         || request instanceof Compile
-                        || request instanceof Prepare
                         || (request instanceof Execute query && query.ticket() == null);
         return forAnyNode ? RedirectReason.NOT_READY : RedirectReason.NOT_LEADER;
     }

@@ -104,8 +104,7 @@ public record ClusterReport(
      * @param learner whether it votes in no group yet
      * @param behind its greatest lag in any group, in entries; -1 if unknown
      * @param roundTripNanos the round trip to it from the node that reports; -1 if unknown
-     * @param nodeStatus its self-reported status; null if it is down, too busy or of an older
-     *     version
+     * @param nodeStatus its self-reported status; null if it is down, too busy or starting
      */
     public record NodeReport(
             KnownNode known,

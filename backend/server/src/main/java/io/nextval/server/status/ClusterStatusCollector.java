@@ -246,7 +246,7 @@ public final class ClusterStatusCollector implements AutoCloseable {
                 replica.leader().isEmpty() ? heardByOthers(heard, group) : replica.leader();
         Response presumedLeader = heard.get(presumed);
         if (leading == null && presumedLeader != null && presumedLeader.nodeStatus() == null) {
-            leader = presumed; // too busy or too old a version to report, or cut off from this node
+            leader = presumed; // too busy to report, or cut off from this node
         }
 
         return new GroupReport(

@@ -20,8 +20,8 @@ import java.util.stream.Collectors;
 
 /**
  * Collects the recent events of all nodes on demand, at most once every few seconds. Thread-safe
- * and non-blocking. A node that is down or runs an older version contributes nothing and does not
- * delay the result beyond a short timeout.
+ * and non-blocking. A node that is down contributes nothing and does not delay the result beyond a
+ * short timeout.
  */
 final class EventCollector {
     private static final long ANSWER_MILLIS = 800;

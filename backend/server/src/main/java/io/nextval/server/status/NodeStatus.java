@@ -18,8 +18,8 @@ import java.util.List;
  * @param groups the node's view of each group, the catalog first
  * @param seconds its activity over the last few minutes, from the last complete second backward
  * @param findings the problems that its consistency check has found
- * @param actions the actions that its planner has found due or blocked; empty before 0.3.0
- * @param clients its busiest clients; empty before 0.3.0
+ * @param actions the actions that its planner has found due or blocked
+ * @param clients its busiest clients
  */
 public record NodeStatus(
         String version,

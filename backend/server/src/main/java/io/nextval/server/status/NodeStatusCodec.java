@@ -20,7 +20,7 @@ import java.util.List;
  * separated by spaces.
  *
  * <pre>
- *   node n1                                  absent before 0.3.0
+ *   node n1
  *   version 0.1.0
  *   connections 12
  *   disk FREE SIZE

@@ -11,10 +11,7 @@ public final class ClusterVersion {
     /** The version of a node that has not reported one, or of a log that proves none. */
     public static final int UNKNOWN = 0;
 
-    /** The early build of release 0.1.0, which lacks idempotency keys and membership changes. */
-    public static final int FIRST = 1;
-
-    /** The later build of release 0.1.0. */
+    /** Release 0.1.0. Its early build lacks idempotency keys and membership changes. */
     public static final int SECOND = 2;
 
     public static final int V0_2 = 3;
@@ -31,24 +28,19 @@ public final class ClusterVersion {
     private ClusterVersion() {}
 
     /**
-     * Lists the nodes that block an upgrade, as in {@code node n3 runs release 0.2.0}.
+     * Lists the nodes that block an upgrade, as in {@code node n3 runs an older release}.
      *
      * @param older the versions of those nodes, by node id
      */
     public static String describe(Map<String, Integer> older) {
         return older.entrySet().stream()
-                .map(node -> "node " + node.getKey() + " " + runs(node.getValue()))
+                .map(
+                        node ->
+                                "node "
+                                        + node.getKey()
+                                        + (node.getValue() == UNKNOWN
+                                                ? " has not reported its version"
+                                                : " runs an older release"))
                 .collect(Collectors.joining(", and "));
-    }
-
-    private static String runs(int version) {
-        return switch (version) {
-            case FIRST -> "runs release 0.1.0 (an early build)";
-            case SECOND -> "runs release 0.1.0";
-            case V0_2 -> "runs release 0.2.0";
-            case V0_3 -> "runs release 0.3.0";
-            case V0_4 -> "runs release 0.4.0";
-            default -> "has not reported its version";
-        };
     }
 }

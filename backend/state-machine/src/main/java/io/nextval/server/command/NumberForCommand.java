@@ -17,7 +17,8 @@ import io.nextval.wire.codec.ByteWriter;
  *
  * @param userId the caller; 0 without authentication, which passes every check
  * @param superuser whether the user passes every check
- * @param known whether to refuse a new key, because the capacity for keys is used up
+ * @param known whether to refuse a new key, because the capacity for keys is used up; true only in
+ *     the logs of earlier releases
  */
 public record NumberForCommand(
         long userId, boolean superuser, String schema, String name, String key, boolean known)

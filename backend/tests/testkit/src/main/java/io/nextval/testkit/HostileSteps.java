@@ -65,7 +65,7 @@ final class HostileSteps {
     }
 
     private static byte[] hello(String user) {
-        return FrameCodec.encode(1, new Hello(1, 3, "hostile", Map.of("user", user)));
+        return FrameCodec.encode(1, new Hello(7, 7, "hostile", Map.of("user", user)));
     }
 
     static void announceTooMuch(HostileClients clients) throws IOException {

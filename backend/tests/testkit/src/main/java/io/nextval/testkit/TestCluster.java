@@ -3,11 +3,11 @@ package io.nextval.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.nextval.wire.Compile;
 import io.nextval.wire.Frame;
 import io.nextval.wire.GetTopology;
 import io.nextval.wire.GroupInfo;
-import io.nextval.wire.Plan;
-import io.nextval.wire.Prepare;
+import io.nextval.wire.Program;
 import io.nextval.wire.SlotRun;
 import io.nextval.wire.Topology;
 import io.nextval.wire.WireLimits;
@@ -383,11 +383,13 @@ public final class TestCluster implements AutoCloseable {
     }
 
     private Optional<Integer> findGroup(String sequence) {
-        Prepare prepare = new Prepare(schema, "SELECT NEXTVAL('" + sequence + "')");
+        Compile compile = new Compile(schema, "SELECT NEXTVAL('" + sequence + "')", List.of());
         for (NodeProcess node : nodes) {
             Optional<Topology> topology = topology(node);
-            Optional<Frame> answer = ask(node, prepare);
-            if (topology.isPresent() && answer.isPresent() && answer.get() instanceof Plan plan) {
+            Optional<Frame> answer = ask(node, compile);
+            if (topology.isPresent()
+                    && answer.isPresent()
+                    && answer.get() instanceof Program plan) {
                 int slot = plan.sequences().get(0).slot();
                 return topology.get().slots().stream()
                         .filter(run -> run.firstSlot() <= slot && slot <= run.lastSlot())

@@ -164,7 +164,7 @@ final class InvoicesFaultIT {
         url = clusters.start(1).url();
         assertExit(
                 0,
-                "restore \"$URL\" --from "
+                "restore \"$URL\" --dump "
                         + dump
                         + " --table invoices=invoice --database \"$DATABASE\" --key-column id"
                         + " --number-column code --series-column tenant --date-column issued_on");

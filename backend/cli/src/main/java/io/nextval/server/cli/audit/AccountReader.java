@@ -44,10 +44,9 @@ import java.util.stream.Stream;
 final class AccountReader {
     private static final int BATCH_ACCOUNTS = 10_000;
     private static final String OF_SEQUENCE = " WHERE sequence_schema = ? AND sequence_name = ?";
-    private static final String COLUMNS =
-            "series, period_start, number, last_number, count, state, key, code, on_date, drawn_by, drawn_at, ended_by, ended_at, reason";
-    private static final String SUMMARY_COLUMNS =
-            ", first_date, last_date, date_digest, key_digest, last_key";
+    private static final String SELECT =
+            "SELECT series, period_start, number, last_number, count, state, key, code, on_date, drawn_by, drawn_at, ended_by, ended_at, reason"
+                    + ", first_date, last_date, date_digest, key_digest, last_key FROM nextval.numbers";
 
     private final Connection cluster;
     private final DumpPages pages;
@@ -66,13 +65,6 @@ final class AccountReader {
     private final Map<String, Integer> days = new HashMap<>();
 
     private int closedBefore = Days.NONE;
-
-    /** False once a node has answered that is older than release 0.5.0. */
-    private boolean knowsSummaries = true;
-
-    private interface AccountQuery {
-        List<ReportedAccount> run() throws SQLException;
-    }
 
     private record Counter(
             String series, long accounts, @Nullable Long forgotten, long value, boolean called) {}
@@ -218,16 +210,14 @@ final class AccountReader {
         List<ReportedAccount> accounts;
         try {
             accounts =
-                    ofAnyRelease(
-                            () ->
-                                    query(
-                                            select()
-                                                    + OF_SEQUENCE
-                                                    + inPeriod(period)
-                                                    + " AND series >= ? AND series <= ?",
-                                            this::account,
-                                            counters.get(0).series(),
-                                            counters.get(counters.size() - 1).series()));
+                    query(
+                            SELECT
+                                    + OF_SEQUENCE
+                                    + inPeriod(period)
+                                    + " AND series >= ? AND series <= ?",
+                            this::account,
+                            counters.get(0).series(),
+                            counters.get(counters.size() - 1).series());
         } catch (SQLException e) {
             if (!SqlState.PROGRAM_LIMIT.equals(e.getSQLState())) {
                 throw e;
@@ -249,8 +239,7 @@ final class AccountReader {
         Deque<ReportedAccount> held = new ArrayDeque<>();
         Long from = direction > 0 ? Long.MIN_VALUE : Long.MAX_VALUE;
         while (from != null) {
-            long start = from;
-            List<ReportedAccount> page = ofAnyRelease(() -> page(series, period, start));
+            List<ReportedAccount> page = page(series, period, from);
             while (!page.isEmpty()
                     && !held.isEmpty()
                     && direction * Long.compare(held.getLast().number(), page.get(0).number())
@@ -271,37 +260,17 @@ final class AccountReader {
 
     private List<ReportedAccount> page(String series, int period, long from) throws SQLException {
         return pages.page(
-                select()
+                SELECT
                         + OF_SEQUENCE
                         + inPeriod(period)
                         + isSeries(series)
-                        + (knowsSummaries ? " AND last_number" : " AND number")
+                        + " AND last_number"
                         + (definition.increment() > 0
                                 ? " >= ? ORDER BY number"
                                 : " <= ? ORDER BY number DESC")
                         + " LIMIT ?",
                 this::account,
                 series.isEmpty() ? arguments(from) : arguments(series, from));
-    }
-
-    private String select() {
-        return "SELECT "
-                + COLUMNS
-                + (knowsSummaries ? SUMMARY_COLUMNS : "")
-                + " FROM nextval.numbers";
-    }
-
-    /** Runs a query, and again without the columns of summaries if the node is too old for them. */
-    private List<ReportedAccount> ofAnyRelease(AccountQuery query) throws SQLException {
-        try {
-            return query.run();
-        } catch (SQLException e) {
-            if (!knowsSummaries || !SqlState.UNDEFINED_COLUMN.equals(e.getSQLState())) {
-                throw e;
-            }
-            knowsSummaries = false;
-            return query.run();
-        }
     }
 
     private static String inPeriod(int period) {
@@ -358,11 +327,6 @@ final class AccountReader {
     }
 
     private Summary summary(ResultSet row) throws SQLException {
-        if (!knowsSummaries) {
-            throw new SQLException(
-                    "the cluster was upgraded during the audit; run the command again",
-                    SqlState.UNDEFINED_COLUMN);
-        }
         String dates = text(row, 17);
         String keys = text(row, 18);
         return new Summary(

@@ -124,18 +124,13 @@ public final class ClusterDump {
      */
     public static String write(Connection cluster, DumpMargin margin, Writer out)
             throws SQLException, IOException {
-        // Releases up to 0.2.0 report neither their id nor rates, nor which sequences have keys.
-        List<DumpPages.Item> ids = new DumpPages(cluster).all("cluster");
-        DumpMargin possible =
-                ids.isEmpty() && !margin.isExact()
-                        ? new DumpMargin(margin.values(), DumpMargin.Kind.INCOMPLETE)
-                        : margin;
-        ClusterDump dump = new ClusterDump(cluster, possible, out);
-        dump.write(ids);
+        ClusterDump dump = new ClusterDump(cluster, margin, out);
+        dump.write();
         return dump.advice();
     }
 
-    private void write(List<DumpPages.Item> ids) throws SQLException, IOException {
+    private void write() throws SQLException, IOException {
+        List<DumpPages.Item> ids = pages.all("cluster");
         TransferMark start = TransferMark.read(cluster);
         List<DumpPages.Sequence> page = pages.sequences("", "");
         List<DumpPages.Item> newSchemas = unwritten("schema", schemas);
@@ -170,9 +165,7 @@ public final class ClusterDump {
         for (QualifiedName name : endLast) {
             alter(name, SequenceOptions.NONE.withLoading(false));
         }
-        if (!ids.isEmpty()) {
-            out.write(DumpPositions.MARK + "\n" + exactPositions);
-        }
+        out.write(DumpPositions.MARK + "\n" + exactPositions);
         RenamedException.check(cluster, start);
         String checksum = out.checksum();
         out.write(
@@ -271,7 +264,7 @@ public final class ClusterDump {
             exactPositions.append(DumpPositions.line(sequence));
         }
         boolean counters = definition.numbering().hasCounters();
-        boolean records = counters || definition.accounts() || sequence.mayHaveKeys();
+        boolean records = counters || definition.accounts() || sequence.hasKeys();
         if (counters) {
             createLoading(create.name(), create.options());
             out.write(sequence.item().more());
@@ -302,7 +295,7 @@ public final class ClusterDump {
                         definition,
                         sequence.lastValue(),
                         sequence.called(),
-                        sequence.mayHaveKeys(),
+                        sequence.hasKeys(),
                         sequence.rate(),
                         Duration.ZERO,
                         margin.values());

@@ -83,7 +83,8 @@ public final class DumpPositions {
                 + sequence.rate().lastHour()
                 + " "
                 + sequence.rate().lastDay()
-                + (sequence.id() == 0 ? "" : " " + sequence.id())
+                + " "
+                + sequence.id()
                 + "\n";
     }
 

@@ -1,7 +1,5 @@
 package io.nextval.server.cli.console;
 
-import io.nextval.sql.error.SqlState;
-
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -151,11 +149,6 @@ final class Describe {
             try (ResultSet row = statement.executeQuery()) {
                 return row.next();
             }
-        } catch (SQLException e) {
-            if (SqlState.UNDEFINED_COLUMN.equals(e.getSQLState())) {
-                return false; // a node of an older release
-            }
-            throw e;
         }
     }
 

@@ -213,11 +213,6 @@ final class SequenceLoad {
         } catch (SQLException e) {
             if (SqlState.DUPLICATE_TABLE.equals(e.getSQLState())) {
                 return false;
-            } else if (SqlState.SYNTAX_ERROR.equals(e.getSQLState())) {
-                throw new SQLException(
-                        "the cluster runs an older release than this command; upgrade it, or import with the command of its release",
-                        e.getSQLState(),
-                        e);
             }
             throw e;
         }

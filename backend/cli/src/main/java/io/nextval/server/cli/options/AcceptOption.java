@@ -23,14 +23,8 @@ public final class AcceptOption {
                             + " If the doubt is justified, numbers can be issued twice.")
     private List<String> accepted = new ArrayList<>();
 
-    /** The released spelling of {@code --accept missing}. */
-    @Option(names = "--partial-documents", hidden = true)
-    private boolean partial;
-
     public List<String> values() {
-        return partial
-                ? Stream.concat(accepted.stream(), Stream.of(Doubt.Kind.MISSING.word())).toList()
-                : accepted;
+        return accepted;
     }
 
     /** Reads values such as {@code missing,ahead} and {@code missing:acme/2026,beta/2026}. */

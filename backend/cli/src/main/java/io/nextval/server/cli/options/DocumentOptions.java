@@ -128,11 +128,6 @@ public final class DocumentOptions {
     @Mixin private DatabaseOptions database = new DatabaseOptions();
     @Mixin private TableOptions tables = new TableOptions();
 
-    /** Adds the value of a released spelling of {@code --documents}. */
-    public void add(String source) {
-        documents.add(source);
-    }
-
     /** The one sequence of a command: that of {@code --sequence}, or else of its documents. */
     public QualifiedName only(@Nullable String sequence, String schema) {
         if (sequence != null) {

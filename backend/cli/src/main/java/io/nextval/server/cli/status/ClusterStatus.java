@@ -150,7 +150,7 @@ public record ClusterStatus(
     /**
      * The metrics that a node reports about itself.
      *
-     * @param rates null for a node of an older release, which reports only its version
+     * @param rates null if the node has not sent its own status
      * @param roundTrip the network's round trip in milliseconds from the node that responded; null
      *     for that node itself, or if unknown
      */

@@ -2,7 +2,6 @@ package io.nextval.server.cli.status;
 
 import io.nextval.server.cli.status.ClusterStatus.Ending;
 import io.nextval.server.cli.status.ClusterStatus.Problem;
-import io.nextval.sql.error.SqlState;
 
 import org.jspecify.annotations.Nullable;
 
@@ -24,15 +23,9 @@ public final class ExhaustionReport {
     private static final BigDecimal FULL = BigDecimal.valueOf(99);
 
     private static final String FORECAST =
-            "SELECT schema, name, percent_used, seconds_left_by_day_rate AS seconds, ends_in, %s AS counters"
+            "SELECT schema, name, percent_used, seconds_left_by_day_rate AS seconds, ends_in, counters"
                     + " FROM nextval.sequences WHERE NOT cycle AND (percent_used >= 90 OR"
                     + " seconds_left_by_day_rate < 2592000) ORDER BY percent_used DESC LIMIT 10";
-
-    /** For nodes of older versions, which do not track rates. */
-    private static final String USED =
-            "SELECT schema, name, percent_used, NULL AS seconds, NULL AS ends_in, NULL AS counters FROM"
-                    + " nextval.sequences WHERE NOT cycle AND percent_used >= 90 ORDER BY percent_used"
-                    + " DESC LIMIT 10";
 
     private ExhaustionReport() {}
 
@@ -42,24 +35,10 @@ public final class ExhaustionReport {
      * @throws SQLException if the query fails or times out
      */
     public static List<Ending> read(Connection connection) throws SQLException {
-        // Nodes of older releases have no column for counters.
-        for (String counters : List.of("counters", "NULL")) {
-            try {
-                return read(connection, FORECAST.formatted(counters));
-            } catch (SQLException e) {
-                if (!SqlState.UNDEFINED_COLUMN.equals(e.getSQLState())) {
-                    throw e;
-                }
-            }
-        }
-        return read(connection, USED);
-    }
-
-    private static List<Ending> read(Connection connection, String sql) throws SQLException {
         List<Ending> endings = new ArrayList<>();
         try (Statement statement = connection.createStatement()) {
             statement.setQueryTimeout(TIMEOUT_SECONDS);
-            try (ResultSet row = statement.executeQuery(sql)) {
+            try (ResultSet row = statement.executeQuery(FORECAST)) {
                 while (row.next()) {
                     long left = row.getLong("seconds");
                     Long seconds = row.wasNull() ? null : (Long) left;

@@ -11,7 +11,6 @@ import io.nextval.server.cli.status.ClusterStatus.Rates;
 import io.nextval.server.cli.status.ClusterStatus.Tick;
 import io.nextval.server.status.ActionStatus;
 import io.nextval.server.status.PlannerStatus;
-import io.nextval.sql.error.SqlState;
 
 import org.jspecify.annotations.Nullable;
 
@@ -27,10 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * Reads the cluster status from one node's system views, which needs no quorum. Nodes of older
- * releases have fewer views and columns.
- */
+/** Reads the cluster status from one node's system views, which needs no quorum. */
 public final class StatusQueries {
     /** A healthy node responds within a second, regardless of the other nodes. */
     private static final int TIMEOUT_SECONDS = 3;
@@ -69,39 +65,34 @@ public final class StatusQueries {
 
     private ClusterStatus read(String cluster) throws SQLException {
         List<Problem> problems = new ArrayList<>();
-        boolean tells =
-                known(
-                        "problems",
-                        r ->
-                                problems.add(
-                                        new Problem(
-                                                r.getString("kind"),
-                                                r.getString("subject"),
-                                                r.getString("problem"),
-                                                text(r, "advice"))));
+        each(
+                "SELECT * FROM nextval.problems",
+                r ->
+                        problems.add(
+                                new Problem(
+                                        r.getString("kind"),
+                                        r.getString("subject"),
+                                        r.getString("problem"),
+                                        text(r, "advice"))));
         List<Tick> history = new ArrayList<>();
-        if (tells) {
-            each(
-                    "SELECT * FROM nextval.activity_history ORDER BY seconds_ago",
-                    r ->
-                            history.add(
-                                    new Tick(
-                                            r.getLong("numbers"),
-                                            r.getLong("calls"),
-                                            r.getBigDecimal("median_ms"),
-                                            r.getBigDecimal("p99_ms"))));
-        }
+        each(
+                "SELECT * FROM nextval.activity_history ORDER BY seconds_ago",
+                r ->
+                        history.add(
+                                new Tick(
+                                        r.getLong("numbers"),
+                                        r.getLong("calls"),
+                                        r.getBigDecimal("median_ms"),
+                                        r.getBigDecimal("p99_ms"))));
         List<Event> events = new ArrayList<>();
-        if (tells) {
-            each(
-                    "SELECT * FROM nextval.events ORDER BY happened DESC",
-                    r ->
-                            events.add(
-                                    new Event(
-                                            r.getTimestamp("happened").toInstant(),
-                                            r.getString("event"),
-                                            text(r, "user_name"))));
-        }
+        each(
+                "SELECT * FROM nextval.events ORDER BY happened DESC",
+                r ->
+                        events.add(
+                                new Event(
+                                        r.getTimestamp("happened").toInstant(),
+                                        r.getString("event"),
+                                        text(r, "user_name"))));
         List<String> by = new ArrayList<>();
         each(
                 "SELECT value FROM nextval.settings WHERE name = 'id'",
@@ -109,8 +100,8 @@ public final class StatusQueries {
         return new ClusterStatus(
                 cluster,
                 String.join("", by),
-                nodes(tells),
-                groups(tells),
+                nodes(),
+                groups(),
                 history,
                 List.of(),
                 events,
@@ -126,17 +117,15 @@ public final class StatusQueries {
         each(
                 "SELECT * FROM nextval.groups ORDER BY group_id",
                 r -> {
-                    if (has(r, "leader_zone")) { // since 0.3.0
-                        zone[0] = text(r, "leader_zone");
-                        splits.put(r.getInt("group_id"), text(r, "added_because"));
-                    }
-                    if (has(r, "state") && text(r, "state").equals("spare")) { // since 0.2.0
+                    zone[0] = text(r, "leader_zone");
+                    splits.put(r.getInt("group_id"), text(r, "added_because"));
+                    if (text(r, "state").equals("spare")) {
                         spare.add(r.getInt("group_id"));
                     }
                 });
         List<ActionStatus> actions = new ArrayList<>();
-        known(
-                "actions",
+        each(
+                "SELECT * FROM nextval.actions",
                 r ->
                         actions.add(
                                 new ActionStatus(
@@ -154,11 +143,7 @@ public final class StatusQueries {
         int[] left = {0};
         each(
                 "SELECT * FROM nextval.groups",
-                r -> {
-                    if (has(r, "planned_slots")) { // not in older versions
-                        left[0] += Math.max(0, r.getInt("slots") - r.getInt("planned_slots"));
-                    }
-                });
+                r -> left[0] += Math.max(0, r.getInt("slots") - r.getInt("planned_slots")));
         return left[0] == 0 ? Moves.NONE : new Moves(left[0], abortReason());
     }
 
@@ -174,35 +159,32 @@ public final class StatusQueries {
         return String.join("", reason);
     }
 
-    private List<Node> nodes(boolean tells) throws SQLException {
+    private List<Node> nodes() throws SQLException {
         Map<String, Activity> activities = new HashMap<>();
         List<String> silent = new ArrayList<>();
-        if (tells) {
-            each(
-                    "SELECT * FROM nextval.activity",
-                    r -> {
-                        if (r.getBoolean("up")) {
-                            activities.put(r.getString("node"), activity(r));
-                        } else {
-                            silent.add(r.getString("node"));
-                        }
-                    });
-        }
+        each(
+                "SELECT * FROM nextval.activity",
+                r -> {
+                    if (r.getBoolean("up")) {
+                        activities.put(r.getString("node"), activity(r));
+                    } else {
+                        silent.add(r.getString("node"));
+                    }
+                });
         List<Node> nodes = new ArrayList<>();
         each(
                 "SELECT * FROM nextval.nodes ORDER BY id",
                 r -> {
                     String id = r.getString("id");
-                    boolean places = has(r, "zone"); // absent in the first version
                     nodes.add(
                             new Node(
                                     id,
                                     r.getString("client_address"),
                                     silent.contains(id) ? SILENT : "",
-                                    places ? text(r, "zone") : "",
-                                    places && "learner".equals(r.getString("role")),
-                                    places && r.getBoolean("leaving"),
-                                    places ? number(r, "behind") : null,
+                                    text(r, "zone"),
+                                    "learner".equals(r.getString("role")),
+                                    r.getBoolean("leaving"),
+                                    number(r, "behind"),
                                     activities.get(id)));
                 });
         return nodes;
@@ -228,34 +210,32 @@ public final class StatusQueries {
                 has(r, "round_trip_ms") ? r.getBigDecimal("round_trip_ms") : null); // since 0.8.0
     }
 
-    private List<Group> groups(boolean tells) throws SQLException {
+    private List<Group> groups() throws SQLException {
         Map<Integer, List<Member>> members = new TreeMap<>();
         Map<Integer, String> leaders = new HashMap<>();
         Map<Integer, BigDecimal> numbers = new HashMap<>();
-        if (tells) {
-            each(
-                    "SELECT * FROM nextval.members ORDER BY group_id, node",
-                    r -> {
-                        int group = r.getInt("group_id");
-                        Member member =
-                                new Member(
-                                        r.getString("node"),
-                                        r.getString("role"),
-                                        number(r, "behind"),
-                                        number(r, "behind_seconds"));
-                        members.computeIfAbsent(group, g -> new ArrayList<>()).add(member);
-                        if (member.role().equals("leader")) {
-                            leaders.put(group, member.node());
-                            numbers.put(group, r.getBigDecimal("numbers_per_second"));
-                        }
-                    });
-        }
+        each(
+                "SELECT * FROM nextval.members ORDER BY group_id, node",
+                r -> {
+                    int group = r.getInt("group_id");
+                    Member member =
+                            new Member(
+                                    r.getString("node"),
+                                    r.getString("role"),
+                                    number(r, "behind"),
+                                    number(r, "behind_seconds"));
+                    members.computeIfAbsent(group, g -> new ArrayList<>()).add(member);
+                    if (member.role().equals("leader")) {
+                        leaders.put(group, member.node());
+                        numbers.put(group, r.getBigDecimal("numbers_per_second"));
+                    }
+                });
         List<Group> groups = new ArrayList<>();
         each(
                 "SELECT * FROM nextval.groups ORDER BY group_id",
                 r -> {
                     int group = r.getInt("group_id");
-                    String leader = tells ? leaders.get(group) : r.getString("leader");
+                    String leader = leaders.get(group);
                     groups.add(
                             new Group(
                                     group,
@@ -277,19 +257,6 @@ public final class StatusQueries {
             }
         }
         return believed;
-    }
-
-    /** Reads all rows of a view; returns false if the node does not have the view. */
-    private boolean known(String view, Row rows) throws SQLException {
-        try {
-            each("SELECT * FROM nextval." + view, rows);
-            return true;
-        } catch (SQLException e) {
-            if (SqlState.UNDEFINED_TABLE.equals(e.getSQLState())) {
-                return false;
-            }
-            throw e;
-        }
     }
 
     private void each(String sql, Row rows) throws SQLException {

@@ -227,11 +227,6 @@ public final class StatusText {
         String moves = MoveProgress.text(status.moves().slotsLeft(), status.moves().abortReason());
         if (!moves.isEmpty()) {
             lines.add(moves);
-            // Nodes before 0.3.0 report no actions, so the obstacle is inferred.
-            if (status.planner().actions().isEmpty()
-                    && !status.nodes().stream().allMatch(Node::up)) {
-                lines.add("slots for a new group wait until all nodes are up");
-            }
         }
         return lines;
     }

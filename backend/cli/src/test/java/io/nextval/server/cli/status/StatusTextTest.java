@@ -233,8 +233,7 @@ class StatusTextTest {
         assertThat(StatusText.of(status))
                 .endsWith(
                         "the cluster cannot tolerate a node failure",
-                        "slots are moving between groups: 2,048 left; the last move was aborted: group 2 would exceed its limit on grants",
-                        "slots for a new group wait until all nodes are up");
+                        "slots are moving between groups: 2,048 left; the last move was aborted: group 2 would exceed its limit on grants");
         assertThat(StatusJson.of(status, Instant.EPOCH))
                 .contains("\"slots_to_move\": 2048, \"move_abort_reason\": \"group 2 would");
     }

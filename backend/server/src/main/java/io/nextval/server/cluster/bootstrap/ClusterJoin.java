@@ -3,6 +3,7 @@ package io.nextval.server.cluster.bootstrap;
 import io.nextval.server.cluster.directory.NodeIdentity;
 import io.nextval.server.command.value.NodeRecord;
 import io.nextval.server.config.HostPort;
+import io.nextval.server.config.StartupException;
 import io.nextval.server.config.TimingProfile;
 import io.nextval.server.consensus.peers.PeerClient;
 import io.nextval.server.consensus.peers.PeerIds;
@@ -70,6 +71,12 @@ public final class ClusterJoin implements AutoCloseable {
                     if (introduction.cluster() == null) {
                         lastProblem = "the " + node + " does not belong to a cluster yet";
                         return null;
+                    }
+                    String release = OldPeers.releaseOf(client, node);
+                    if (OldPeers.isTooOld(release)) {
+                        throw new StartupException(
+                                StartupException.EXIT_DATA,
+                                OldPeers.refusal("the " + node, release));
                     }
                     Map<String, HostPort> all = new TreeMap<>(introduction.nodes());
                     all.put(

@@ -131,14 +131,12 @@ public final class ControlRequestHandler implements UnaryOperator<String> {
             if (groups.get(0).state().slots().isEmpty()) {
                 return LATER + " it is new, and has not assigned its slots yet";
             }
-            int needed = groups.get(0).state().clusterVersion();
-            if (needed >= ClusterVersion.V0_3) {
-                int version = versionOf(command.node());
-                if (version == ClusterVersion.UNKNOWN) {
-                    return LATER + " it cannot reach this node at " + command.node().raftAddress();
-                } else if (version < needed) {
-                    return "this node runs an older release than the cluster, and could not read its log; install the release of the other nodes";
-                }
+            int version = versionOf(command.node());
+            if (version == ClusterVersion.UNKNOWN) {
+                return LATER + " it cannot reach this node at " + command.node().raftAddress();
+            } else if (version
+                    < Math.max(ClusterVersion.V0_5, groups.get(0).state().clusterVersion())) {
+                return "this node runs an older release than the cluster, and could not read its log; install the release of the other nodes";
             }
             String refusal = auth == Auth.TRUST ? "" : checkAuth(command.node());
             if (!refusal.isEmpty()) {
@@ -173,18 +171,18 @@ public final class ControlRequestHandler implements UnaryOperator<String> {
         }
     }
 
-    /** Asks a node for its version. All releases before 0.3.0 count as 0.2.0. */
+    /** Asks a node for its version. All releases before 0.5.0 count as 0.4.0. */
     private int versionOf(NodeRecord node) throws InterruptedException {
         try (PeerClient client =
                 PeerClient.asking(Map.of(node.id(), HostPort.parse(node.raftAddress())), tls)) {
             String answer =
                     client.questioned(node.id(), PeerStatusExchange.HEARTBEAT, VERSION_MILLIS)
                             .get();
-            return answer.isEmpty()
-                    ? ClusterVersion.V0_2
-                    : HeartbeatCodec.decode(answer.substring(answer.indexOf(' ') + 1))
-                            .heartbeat()
-                            .version();
+            return HeartbeatCodec.decode(answer.substring(answer.indexOf(' ') + 1))
+                    .heartbeat()
+                    .version();
+        } catch (IllegalArgumentException e) {
+            return ClusterVersion.V0_4; // its heartbeat is missing or incomplete
         } catch (ExecutionException e) {
             LOG.debug("{} does not report its version", node.id(), e);
             return ClusterVersion.UNKNOWN;

@@ -33,6 +33,9 @@ import java.util.concurrent.TimeUnit;
  * <p>A peer that is down delays no other peer, and is asked when it returns. Polling also finds a
  * peer whose address has changed. A node that the directory does not list may have joined after a
  * copy was taken, so it is asked too, and its messages fail until then.
+ *
+ * <p>Each peer is also asked for its release, until it has reported one that is not {@linkplain
+ * OldPeers too old}.
  */
 final class PeerInquiry implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PeerInquiry.class);
@@ -46,6 +49,7 @@ final class PeerInquiry implements AutoCloseable {
 
     private final Peers peers;
     private final ForeignPeers foreign;
+    private final OldPeers old;
     private final ServerTls tls;
     private final Map<String, CompletableFuture<Void>> answered = new ConcurrentHashMap<>();
     private final CompletableFuture<Void> begun = new CompletableFuture<>();
@@ -59,11 +63,7 @@ final class PeerInquiry implements AutoCloseable {
         /** The addresses at which a peer may currently be reachable. */
         List<HostPort> addresses(String peer);
 
-        /**
-         * Returns whether Raft traffic with the peer may begin.
-         *
-         * @param answer empty if the peer runs an older version
-         */
+        /** Returns whether Raft traffic with the peer may begin. */
         boolean accepts(String peer, HostPort at, String answer);
     }
 
@@ -72,9 +72,11 @@ final class PeerInquiry implements AutoCloseable {
             Collection<String> ids,
             Peers peers,
             ForeignPeers foreign,
+            OldPeers old,
             PeerPort port,
             ServerTls tls) {
         this.foreign = foreign;
+        this.old = old;
         this.peers = peers;
         this.tls = tls;
         ids.forEach(id -> answered.put(id, new CompletableFuture<>()));
@@ -83,16 +85,19 @@ final class PeerInquiry implements AutoCloseable {
 
     private CompletableFuture<Void> admitted(String peer) {
         CompletableFuture<Void> answer = answered.get(peer);
-        if (answer != null) {
-            return CompletableFuture.allOf(answer, begun);
+        if (old.includes(peer)) {
+            return refusal("the sender runs a release that is too old for this node; upgrade it");
         }
+        return answer == null
+                ? refusal("this node does not know the sender")
+                : CompletableFuture.allOf(answer, begun);
+    }
+
+    private static CompletableFuture<Void> refusal(String reason) {
         CompletableFuture<Void> refusal =
                 new CompletableFuture<>(); // slow, because a leader retries at once
         CompletableFuture.delayedExecutor(ASK_AGAIN_MILLIS, TimeUnit.MILLISECONDS, Runnable::run)
-                .execute(
-                        () ->
-                                refusal.completeExceptionally(
-                                        new IOException("this node does not know the sender")));
+                .execute(() -> refusal.completeExceptionally(new IOException(reason)));
         return refusal;
     }
 
@@ -173,7 +178,7 @@ final class PeerInquiry implements AutoCloseable {
         return candidates;
     }
 
-    /** True if the peer has answered. */
+    /** True if the peer need not be asked again. */
     private boolean ask(
             PeerClient client,
             String peer,
@@ -182,13 +187,19 @@ final class PeerInquiry implements AutoCloseable {
         Map<HostPort, UUID> clusters = new LinkedHashMap<>();
         for (Map.Entry<String, HostPort> candidate : addresses.entrySet()) {
             try {
-                String answer = client.questionOrNothing(candidate.getKey(), peers.question(peer));
+                String answer = client.question(candidate.getKey(), peers.question(peer));
                 if (!answer.equals(ControlRequestHandler.LATER)) {
                     foreign.searched(peer, Map.of());
-                    if (peers.accepts(peer, candidate.getValue(), answer)) {
-                        done.complete(null);
+                    if (!done.isDone() && !peers.accepts(peer, candidate.getValue(), answer)) {
+                        return true;
                     }
-                    return true;
+                    String release = OldPeers.releaseOf(client, candidate.getKey());
+                    old.reported(peer, release);
+                    if (old.includes(peer)) {
+                        return false;
+                    }
+                    done.complete(null);
+                    return !release.isEmpty();
                 }
                 UUID cluster =
                         NodeIntroduction.parse(

@@ -9,7 +9,6 @@ import java.util.List;
  * requests it holds. So a cluster starts with one group, and the planner adds more when they help.
  */
 public final class SequencerGroups {
-    private static final int EARLIER_GROUPS_MIN = 3;
 
     /** Sets the number at the first start of a cluster; must be the same on all its nodes. */
     private static final String PROPERTY = "nextval.raft.groups";
@@ -29,19 +28,9 @@ public final class SequencerGroups {
     /**
      * The groups that all initial nodes create, the catalog included: the most that any asks for.
      *
-     * @param ofPeers what the others ask for or have. A release before 0.3.0 says 0, and creates
-     *     one group for each node
+     * @param ofPeers what the others ask for or have
      */
     static int agreed(List<Integer> ofPeers) {
-        int earlier =
-                1
-                        + Math.max(
-                                1,
-                                Integer.getInteger(
-                                        PROPERTY,
-                                        Math.max(EARLIER_GROUPS_MIN, ofPeers.size() + 1)));
-        return ofPeers.stream()
-                .map(groups -> groups == 0 ? earlier : groups)
-                .reduce(wanted(), Math::max);
+        return ofPeers.stream().reduce(wanted(), Math::max);
     }
 }

@@ -62,7 +62,7 @@ public final class StaleDataDirectoryGuard implements PeerInquiry.Peers, AutoClo
     /** Prefix of the request; the sender's identity follows. */
     static final String QUESTION = "what had ";
 
-    /** Index of the request's word that holds the sender's address; older versions omit it. */
+    /** Index of the request's word that holds the sender's address. */
     private static final int ADDRESS = 4;
 
     private static final String STARTS = "starts";
@@ -125,7 +125,8 @@ public final class StaleDataDirectoryGuard implements PeerInquiry.Peers, AutoClo
         Collection<String> others = new TreeSet<>(identity.peers().keySet());
         others.remove(identity.peerId());
         ForeignPeers foreign = new ForeignPeers(identity, directory.path(), this::stop);
-        this.peerInquiry = new PeerInquiry(others, this, foreign, port, tls);
+        OldPeers old = new OldPeers(identity.peers().size(), this::stop);
+        this.peerInquiry = new PeerInquiry(others, this, foreign, old, port, tls);
     }
 
     /**

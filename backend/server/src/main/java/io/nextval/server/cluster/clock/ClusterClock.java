@@ -43,8 +43,8 @@ public final class ClusterClock {
     /** A smaller change of this node's clock does not repeat the vote. */
     private static final long STEP_MILLIS = 100;
 
-    /** A peer's latest answer. It has no reading if the peer runs a release before 0.5.0. */
-    private record Heard(long atMillis, @Nullable ClockReading reading) {}
+    /** A peer's latest answer. */
+    private record Heard(long atMillis, ClockReading reading) {}
 
     /**
      * The result of the latest observation.
@@ -87,7 +87,7 @@ public final class ClusterClock {
     /**
      * Records a peer's answer, which has just arrived. It counts from the next {@link #observe}.
      *
-     * @param wallMillis the time in the answer; 0 if it has none
+     * @param wallMillis the time in the answer
      * @param askedNanos when this node sent the question
      */
     public synchronized void received(String node, long wallMillis, long askedNanos) {
@@ -101,10 +101,7 @@ public final class ClusterClock {
                 node,
                 new Heard(
                         atMillis,
-                        wallMillis == 0
-                                ? null
-                                : new ClockReading(
-                                        node, wallMillis - atMillis, errorMillis, true)));
+                        new ClockReading(node, wallMillis - atMillis, errorMillis, true)));
     }
 
     /**
@@ -127,12 +124,8 @@ public final class ClusterClock {
                     if (current) {
                         answering.add(node);
                     }
-                    if (reading != null) {
-                        long errorMillis = reading.errorMillis() + ageMillis / DRIFT;
-                        peers.add(
-                                new ClockReading(
-                                        node, reading.originMillis(), errorMillis, current));
-                    }
+                    long errorMillis = reading.errorMillis() + ageMillis / DRIFT;
+                    peers.add(new ClockReading(node, reading.originMillis(), errorMillis, current));
                 });
         ClockVote vote = vote(originMillis, peers);
         if (!vote.isAlone()

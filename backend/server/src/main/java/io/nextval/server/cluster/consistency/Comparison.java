@@ -52,7 +52,7 @@ final class Comparison {
      *
      * @param nodes the ids of the other nodes of the cluster
      * @param silent those of them that did not answer
-     * @param others the evidence of those that sent any; earlier releases do not
+     * @param others the evidence of those that sent any
      */
     record Round(
             NodeEvidence own, Set<String> nodes, Set<String> silent, List<NodeEvidence> others) {}

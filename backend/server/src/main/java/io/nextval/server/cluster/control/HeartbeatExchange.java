@@ -5,10 +5,8 @@ import io.nextval.server.cluster.health.ClusterHealth;
 import io.nextval.server.cluster.health.Heartbeat;
 import io.nextval.server.cluster.health.HeartbeatCodec;
 import io.nextval.server.cluster.health.HeartbeatCodec.Timed;
-import io.nextval.server.cluster.health.LegacyStatus;
 import io.nextval.server.cluster.health.Timing;
 import io.nextval.server.cluster.peers.PeerStatusExchange;
-import io.nextval.server.command.ClusterVersion;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -18,14 +16,12 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Polls the peers for their heartbeats, and answers their polls. A peer of a release before 0.3.0
- * is asked that release's questions, and this node answers those too. {@link #poll} runs on the
- * {@link Loop}.
+ * Polls the peers for their heartbeats, and answers their polls. {@link #poll} runs on the {@link
+ * Loop}.
  *
  * <p>A follower only replies to its leader, so Raft does not show it that its outgoing connections
  * fail. Polling does.
@@ -40,8 +36,6 @@ public final class HeartbeatExchange {
 
     /** The nodes that have not answered their latest poll yet. */
     private final Set<String> awaited = new HashSet<>();
-
-    private final Set<String> older = ConcurrentHashMap.newKeySet();
 
     HeartbeatExchange(PeerStatusExchange others, UUID cluster, Loop loop, ClusterClock clock) {
         this.others = others;
@@ -63,10 +57,6 @@ public final class HeartbeatExchange {
                         address.get()
                                 + " "
                                 + HeartbeatCodec.encode(own.get(), System.currentTimeMillis()));
-        others.answerWith(PeerStatusExchange.WHICH_LEADS, () -> LegacyStatus.answer(own.get()));
-        others.answerWith(
-                PeerStatusExchange.WHICH_HEAP, () -> Long.toString(own.get().heapBytes()));
-        others.answerWith(PeerStatusExchange.DEFAULT_VOTERS, () -> "yes");
     }
 
     /** Precedes a heartbeat, so that a node at the address of another is not taken for that one. */
@@ -79,7 +69,7 @@ public final class HeartbeatExchange {
             if (!node.equals(health.self()) && awaited.add(node)) {
                 long askedNanos = loop.nanos();
                 var unused =
-                        (older.contains(node) ? askOlder(node, health) : ask(node, health))
+                        ask(node)
                                 .thenApply(
                                         answer -> {
                                             clock.received(node, answer.wallMillis(), askedNanos);
@@ -109,20 +99,17 @@ public final class HeartbeatExchange {
         }
     }
 
-    private CompletableFuture<Timed> ask(String node, ClusterHealth health) {
+    private CompletableFuture<Timed> ask(String node) {
         long askedNanos = loop.nanos();
-        return question(node, PeerStatusExchange.HEARTBEAT)
-                .thenCompose(
+        return others.ask(
+                        node,
+                        PeerStatusExchange.HEARTBEAT,
+                        TimeUnit.NANOSECONDS.toMillis(Timing.ANSWER))
+                .thenApply(
                         text -> {
-                            if (text.isEmpty()
-                                    && health.catalog().contents().version()
-                                            < ClusterVersion.V0_3) {
-                                older.add(node);
-                                return askOlder(node, health);
-                            }
                             Timed answer = decode(node, text);
                             others.roundTrips().answered(node, askedNanos, loop.nanos());
-                            return CompletableFuture.completedFuture(answer);
+                            return answer;
                         });
     }
 
@@ -132,36 +119,5 @@ public final class HeartbeatExchange {
             throw new IllegalArgumentException("another node has answered");
         }
         return HeartbeatCodec.decode(text.substring(prefix.length()));
-    }
-
-    private CompletableFuture<Timed> askOlder(String node, ClusterHealth health) {
-        return question(node, PeerStatusExchange.WHICH_LEADS)
-                .thenCompose(
-                        answer -> {
-                            int version = LegacyStatus.version(answer);
-                            if (version >= ClusterVersion.V0_3) {
-                                older.remove(node);
-                                return question(node, PeerStatusExchange.HEARTBEAT)
-                                        .thenApply(text -> decode(node, text));
-                            }
-                            CompletableFuture<String> heap =
-                                    version == ClusterVersion.V0_2
-                                            ? question(node, PeerStatusExchange.WHICH_HEAP)
-                                            : CompletableFuture.completedFuture("");
-                            return heap.thenApply(
-                                    bytes ->
-                                            new Timed(
-                                                    LegacyStatus.heartbeat(
-                                                            answer,
-                                                            bytes.isEmpty()
-                                                                    ? 0
-                                                                    : Long.parseLong(bytes),
-                                                            health.groups().size()),
-                                                    0));
-                        });
-    }
-
-    private CompletableFuture<String> question(String node, String question) {
-        return others.ask(node, question, TimeUnit.NANOSECONDS.toMillis(Timing.ANSWER));
     }
 }

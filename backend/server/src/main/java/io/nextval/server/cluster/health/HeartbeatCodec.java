@@ -20,7 +20,7 @@ import java.util.function.Supplier;
  *            | n, ready group… | reaches a majority | n, serving node… | n, silent node…
  *            | percent of all processors u8 | percent of the busiest thread u8
  *            | percent of the time spent on clients u8
- *            | wall-clock time of the answer in milliseconds, absent before 0.5.0
+ *            | wall-clock time of the answer in milliseconds
  * </pre>
  *
  * <p>A later version may append fields, which earlier versions ignore.
@@ -37,7 +37,7 @@ public final class HeartbeatCodec {
     /**
      * A heartbeat as a peer has sent it.
      *
-     * @param wallMillis the peer's own clock when it answered; 0 if it does not report that
+     * @param wallMillis the peer's own clock when it answered
      */
     public record Timed(Heartbeat heartbeat, long wallMillis) {}
 
@@ -75,7 +75,7 @@ public final class HeartbeatCodec {
                         ByteBuffer.wrap(Base64.getDecoder().decode(text)),
                         IllegalArgumentException::new);
         Heartbeat heartbeat = read(in);
-        return new Timed(heartbeat, in.remaining() == 0 ? 0 : in.readSigned("time"));
+        return new Timed(heartbeat, in.readSigned("time"));
     }
 
     private static Heartbeat read(ByteReader in) {

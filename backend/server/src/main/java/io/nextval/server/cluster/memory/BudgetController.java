@@ -89,8 +89,6 @@ public final class BudgetController implements AutoCloseable {
             List<GroupReplica> replicas = List.copyOf(view.replicas());
             replicas.forEach(replica -> replica.wakes(ticks));
             List<Share> shares = replicas.stream().map(BudgetController::share).toList();
-            long used = shares.stream().mapToLong(Share::usedBytes).sum();
-            view.setFullWithoutBudget(heapBytes == 0 && used >= plan.dataBytes(shares.size()));
             if (reportDue) {
                 reportedNanos = now;
                 view.setMemory(monitor.report(plan, view.capacity()));

@@ -29,27 +29,11 @@ public final class PeerStatusExchange implements AutoCloseable {
     /** Requests the status on which the control plane acts. */
     public static final String HEARTBEAT = "heartbeat";
 
-    /** Before release 0.3.0: asks which groups a node can lead without delaying clients. */
-    public static final String WHICH_LEADS = "which leads do you take";
-
-    /** Before release 0.3.0: asks whether a node's default is five voters per group. */
-    public static final String DEFAULT_VOTERS = "do you keep five voters";
-
-    /** Before release 0.3.0: requests the heap size, in bytes, on which a node bases its limits. */
-    public static final String WHICH_HEAP = "which heap do you have";
-
     /** Requests the evidence with which replicas are compared. */
     public static final String REPLICA_EVIDENCE = "replica-evidence";
 
     private static final Set<String> QUESTIONS =
-            Set.of(
-                    HEARTBEAT,
-                    HOW_ARE_YOU,
-                    WHAT_HAPPENED,
-                    WHICH_HEAP,
-                    WHICH_LEADS,
-                    DEFAULT_VOTERS,
-                    REPLICA_EVIDENCE);
+            Set.of(HEARTBEAT, HOW_ARE_YOU, WHAT_HAPPENED, REPLICA_EVIDENCE);
 
     private final Supplier<Map<String, HostPort>> nodes;
     private final ServerTls tls;
@@ -90,8 +74,8 @@ public final class PeerStatusExchange implements AutoCloseable {
     }
 
     /**
-     * Sends a request to all other nodes and returns their answers by node id. A node of an older
-     * version answers with an empty string. A future fails if its node does not answer in time.
+     * Sends a request to all other nodes and returns their answers by node id. A node that is
+     * starting answers with an empty string. A future fails if its node does not answer in time.
      */
     public synchronized Map<String, CompletableFuture<String>> ask(
             String question, long millisMax) {

@@ -5,7 +5,6 @@ import io.nextval.server.cluster.health.GroupHealth;
 import io.nextval.server.cluster.health.Heartbeat;
 import io.nextval.server.cluster.health.Heartbeat.Connectivity;
 import io.nextval.server.cluster.health.NodeHealth;
-import io.nextval.server.command.ClusterVersion;
 import io.nextval.server.consensus.peers.PeerIds;
 import io.nextval.server.state.GroupState;
 
@@ -240,13 +239,10 @@ final class LeaderRules {
         Heartbeat reported = node.heartbeat();
         // Only its leader knows the followers of a group.
         boolean behind = health.leads(group) && !group.followers().following().contains(id);
-        // A node of the first release returns a group to its preferred leader without asking.
-        Heartbeat own = health.node(self).heartbeat();
+        // A node that is cut off from the catalog has not learnt that this one leaves, and returns
+        // the group.
         boolean returnsIt =
-                reported.version() == ClusterVersion.FIRST
-                        && (own.slowDisk() || own.connectivity() != Connectivity.FULL);
-        // So does a node that is cut off from the catalog, and has not learnt that this one leaves.
-        returnsIt |= catalog.isLeaving(self) && reported.connectivity() == Connectivity.CUT_OFF;
+                catalog.isLeaving(self) && reported.connectivity() == Connectivity.CUT_OFF;
         return rankAsLeader(id, group)
                 .with(Flaw.DOWN, behind && !node.responsive())
                 .with(Flaw.BEHIND, behind)

@@ -3,7 +3,6 @@ package io.nextval.server.cluster.planner;
 import io.nextval.server.cluster.health.ClusterHealth;
 import io.nextval.server.cluster.health.GroupHealth;
 import io.nextval.server.cluster.health.Timing;
-import io.nextval.server.command.ClusterVersion;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -57,8 +56,7 @@ public final class LoadHistory {
         for (GroupHealth group : health.groups()) {
             idle &= NodeLoads.isNegligible(group.load());
         }
-        // A node of an older version would send a group straight back.
-        if (idle || health.catalog().contents().version() < ClusterVersion.V0_2) {
+        if (idle) {
             return EMPTY;
         }
         LoadHistory next = new LoadHistory(health.groups(), newChoices, nanos);

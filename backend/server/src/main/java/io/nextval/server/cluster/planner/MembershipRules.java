@@ -2,12 +2,9 @@ package io.nextval.server.cluster.planner;
 
 import io.nextval.server.cluster.health.ClusterHealth;
 import io.nextval.server.cluster.health.GroupHealth;
-import io.nextval.server.cluster.health.NodeHealth;
 import io.nextval.server.cluster.membership.GroupLayout;
 import io.nextval.server.cluster.membership.VoterReplacement;
-import io.nextval.server.command.ClusterVersion;
 import io.nextval.server.command.ForgetNodeCommand;
-import io.nextval.server.command.value.Replicas;
 import io.nextval.server.consensus.peers.GroupPeers;
 import io.nextval.server.consensus.peers.PeerIds;
 import io.nextval.server.state.GroupState;
@@ -27,9 +24,6 @@ import java.util.stream.Stream;
  * peer ids}.
  */
 final class MembershipRules {
-    /** The default number of voters before release 0.2.0. */
-    private static final int LEGACY_VOTERS = 3;
-
     private final String self;
     private final CatalogSummary catalog;
     private final ClusterHealth health;
@@ -177,26 +171,8 @@ final class MembershipRules {
         return "node " + PeerIds.node(peer);
     }
 
-    /**
-     * A node before release 0.2.0 demotes the fourth and fifth voter of the groups that it leads.
-     * So groups grow beyond three by default only when no such node runs. A silent node does not
-     * count, because a dead node must not keep the cluster fragile.
-     */
     private List<String> wanted(GroupHealth group) {
-        boolean growsByDefault =
-                catalog.replicas() == Replicas.UNSET
-                        && group.number() != GroupState.CATALOG_GROUP
-                        && catalog.staying().size() >= Replicas.DEFAULT_VOTERS
-                        && group.peers().voters().size() < Replicas.DEFAULT_VOTERS;
-        return growsByDefault
-                        && health.olderThan(ClusterVersion.V0_2).keySet().stream()
-                                .anyMatch(
-                                        id ->
-                                                health.node(id).contact()
-                                                        != NodeHealth.Contact.SILENT)
-                ? GroupLayout.voters(
-                        group.number(), catalog.wantedGroups(), catalog.nodes(), LEGACY_VOTERS)
-                : catalog.layout().get(group.number());
+        return catalog.layout().get(group.number());
     }
 
     /**

@@ -104,7 +104,7 @@ public final class ExportPoll implements ExportCheck {
                 }
             }
             boolean expired = System.nanoTime() - endNanos > 0;
-            Verdict verdict = ExportVotes.of(digest, voters.size(), votes.values(), expired);
+            Verdict verdict = ExportVotes.of(digest, voters.size(), votes.values());
             if (verdict != Verdict.OPEN || expired || Thread.currentThread().isInterrupted()) {
                 return verdict;
             }
@@ -120,9 +120,7 @@ public final class ExportPoll implements ExportCheck {
             return false;
         }
         String text = answer.join();
-        if (text.isEmpty()) {
-            votes.put(node, ExportVotes.OLDER_RELEASE);
-        } else if (text.startsWith(node + " ")) { // Another node may run at a voter's address.
+        if (text.startsWith(node + " ")) { // Another node may run at a voter's address.
             votes.put(node, text.substring(node.length() + 1));
         } else {
             votes.remove(node);

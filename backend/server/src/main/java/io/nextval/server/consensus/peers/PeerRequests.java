@@ -16,8 +16,6 @@ import io.nextval.server.command.PrepareTaskCommand;
 import io.nextval.server.command.RecordNodeCommand;
 import io.nextval.server.command.StartNodeCommand;
 import io.nextval.server.command.value.CommandFormatException;
-import io.nextval.server.command.value.NodeRecord;
-import io.nextval.server.state.GroupState;
 import io.nextval.server.state.StepAnswers;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.text.ReplicatedTexts;
@@ -28,40 +26,19 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import org.jspecify.annotations.Nullable;
 
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.function.Predicate;
 
 /**
  * Encodes and checks the Ratis client requests that nodes send each other over the Raft port.
  * Stateless.
  *
- * <ul>
- *   <li>A write carries a command: the registration, admission or start of a node, a barrier, a
- *       check of the sequences, or a step of a cross-group transaction.
- *   <li>A stale read is answered by one peer alone. Earlier releases use it to ask for the
- *       incarnation of a node, and whether the peer supports a feature.
- * </ul>
+ * <p>Each is a write that carries a command: the registration, admission or start of a node, a
+ * barrier, a check of the sequences, or a step of a cross-group transaction.
  */
 public final class PeerRequests {
-    private static final String KNOWN = "known ";
-    private static final String UNSURE = "unsure";
     private static final String OK = "ok";
-
-    private static final String YES = "yes";
-
-    /** What leaders of release 0.2.0 and earlier ask before they use a {@link Feature}. */
-    private static final Set<String> FEATURE_QUESTIONS =
-            Set.of(
-                    "reads databases?",
-                    "reads members?",
-                    "reads keys?",
-                    "reads creations?",
-                    "reads replicas?",
-                    "reads budgets?",
-                    "reads stamps?");
 
     private PeerRequests() {}
 
@@ -109,11 +86,6 @@ public final class PeerRequests {
                 ? null
                 : UnsafeByteOperations.unsafeWrap(
                         BatchCodec.encode(new Batch(logTimeMillis.getAsLong(), commands)));
-    }
-
-    /** The answer of a peer whose log has entries that it has not applied yet. */
-    public static Message unsure() {
-        return Message.valueOf(UNSURE);
     }
 
     /** Why a command was rejected, according to its reply; empty if it was accepted. */
@@ -176,24 +148,6 @@ public final class PeerRequests {
                     .append(ReplicatedTexts.reword(more));
         }
         return text.toString();
-    }
-
-    /** The answer that does not depend on what the peer has applied; null if there is none. */
-    public static @Nullable Message answer(Message request) {
-        return FEATURE_QUESTIONS.contains(request.getContent().toStringUtf8())
-                ? Message.valueOf(YES)
-                : null;
-    }
-
-    /** Answers the first release, which sends the id of a node to ask for its incarnation. */
-    public static Message answer(Message request, GroupState state) {
-        String id = request.getContent().toString(StandardCharsets.UTF_8);
-        for (NodeRecord node : state.nodes()) {
-            if (node.id().equals(id)) {
-                return Message.valueOf(KNOWN + node.incarnation());
-            }
-        }
-        return Message.valueOf("");
     }
 
     public static Message message(byte[] bytes) {

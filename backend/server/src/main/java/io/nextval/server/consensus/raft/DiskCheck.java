@@ -14,8 +14,7 @@ import java.util.concurrent.locks.LockSupport;
 /**
  * Lets a leader test a follower's disk by writing an entry that changes nothing. A transfer of the
  * leadership to a follower with a hung disk would stop the group for seconds, and in an idle group
- * such a follower looks up to date. This test needs no help from the follower, so it covers older
- * versions too.
+ * such a follower looks up to date.
  */
 final class DiskCheck {
     /** Enough for a slow disk to finish its current fsync, and one more. */

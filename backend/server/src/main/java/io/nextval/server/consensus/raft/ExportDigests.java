@@ -28,7 +28,7 @@ import java.util.concurrent.TimeUnit;
  * <p>An export depends on the log time, so two exports are comparable only at one entry. That entry
  * is the barrier of the coordinator's read, which every replica recognizes by its reader. The
  * reader of an ordinary barrier is the upper half of a random UUID, and so has the version 4; that
- * of an export has another version. Earlier releases apply both alike.
+ * of an export has another version.
  */
 public final class ExportDigests {
     private static final Logger LOG = LoggerFactory.getLogger(ExportDigests.class);

@@ -457,20 +457,6 @@ final class GroupStateMachine extends BaseStateMachine implements LoadHint, Dive
         return saver.saving();
     }
 
-    /**
-     * Answers a peer's stale read. An answer that depends on the state is given only when the whole
-     * log is applied, because the peer relies on a negative answer.
-     */
-    @Override
-    public CompletableFuture<Message> query(Message request) {
-        Message known = PeerRequests.answer(request);
-        if (known != null) {
-            return CompletableFuture.completedFuture(known);
-        }
-        return CompletableFuture.completedFuture(
-                replica.unapplied() ? PeerRequests.unsure() : PeerRequests.answer(request, state));
-    }
-
     @Override
     public void notifyLeaderChanged(RaftGroupMemberId in, RaftPeerId leader) {
         replica.meters().leaderChanged();

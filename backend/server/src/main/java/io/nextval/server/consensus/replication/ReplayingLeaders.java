@@ -37,7 +37,7 @@ import java.util.function.Function;
 final class ReplayingLeaders {
     private static final Logger LOG = LoggerFactory.getLogger(ReplayingLeaders.class);
 
-    /** The group's UUID follows. The answer is the applied index; earlier releases give none. */
+    /** The group's UUID follows. The answer is the applied index. */
     static final String QUESTION = "applied in ";
 
     private final RaftServer server;

@@ -73,8 +73,7 @@ public final class PeerClientRpc implements RaftClientRpc {
     }
 
     /**
-     * Sends a control request as text, and blocks for the reply. The first release supports no such
-     * request.
+     * Sends a control request as text, and blocks for the reply.
      *
      * @throws IOException if it does not answer
      */
@@ -105,9 +104,8 @@ public final class PeerClientRpc implements RaftClientRpc {
     }
 
     /**
-     * The first release closes the connection on every control request, which looks like a network
-     * fault. So a node counts as running that release only if it serves another call and then fails
-     * the control request again.
+     * A node fails a request that it does not know, which looks like a network fault. So a request
+     * counts as unsupported only if the node serves another call and then fails it again.
      */
     private static CompletableFuture<String> answerIfUp(
             PeerConnection connection, String question, long millisMax) {

@@ -13,7 +13,6 @@ import io.nextval.wire.Frame;
 import io.nextval.wire.Next;
 import io.nextval.wire.NextByName;
 import io.nextval.wire.NumberFor;
-import io.nextval.wire.Prepare;
 import io.nextval.wire.Redirect;
 import io.nextval.wire.Refused;
 import io.nextval.wire.Register;
@@ -168,7 +167,6 @@ final class ClientCall implements Replies {
         } else if (request instanceof SetValue) {
             return CallKind.SETVAL;
         } else if (request instanceof Compile
-                || request instanceof Prepare
                 || request instanceof Execute
                 || request instanceof NumberFor) {
             return CallKind.SQL;

@@ -176,17 +176,11 @@ final class ClientConnection extends SimpleChannelInboundHandler<Envelope>
     /** Returns true if the request now owns the memory reserved for its frame. */
     private boolean request(Outbox open, Envelope envelope, int held) {
         Frame frame = envelope.frame();
-        int version = open.client().version();
         if (frame instanceof Hello
                 || frame instanceof SaslInitial
                 || frame instanceof SaslResponse
                 || frame.type() >= FrameType.WELCOME) {
             goodbye(SqlState.PROTOCOL_VIOLATION, "unexpected frame of type " + frame.type());
-            return false;
-        } else if (!VersionAdapter.supports(version, frame)) {
-            goodbye(
-                    SqlState.PROTOCOL_VIOLATION,
-                    "protocol version " + version + " has no frame of type " + frame.type());
             return false;
         } else if (frame instanceof InOrder batch) {
             requestInOrder(open, batch.requests());

@@ -2,7 +2,7 @@ package io.nextval.server.endpoint.binary;
 
 import io.netty.channel.ChannelHandlerContext;
 import io.nextval.client.settings.Password;
-import io.nextval.server.config.Auth;
+import io.nextval.server.config.ServerVersion;
 import io.nextval.server.endpoint.listener.ClientAddresses;
 import io.nextval.server.endpoint.listener.LoginFlow;
 import io.nextval.server.security.auth.SessionUser;
@@ -79,15 +79,15 @@ final class Handshake {
         if (hello.versionMin() > WireLimits.VERSION_MAX
                 || hello.versionMax() < WireLimits.VERSION_MIN) {
             protocolViolation(
-                    "the client speaks protocol versions "
-                            + hello.versionMin()
-                            + " to "
-                            + hello.versionMax()
-                            + ", this server "
-                            + WireLimits.VERSION_MIN
-                            + " to "
-                            + WireLimits.VERSION_MAX
-                            + "; use a driver of a matching version");
+                    "the client speaks protocol versions %d to %d, and this node of release %s needs version %d; %s"
+                            .formatted(
+                                    hello.versionMin(),
+                                    hello.versionMax(),
+                                    ServerVersion.current(),
+                                    WireLimits.VERSION_MAX,
+                                    hello.versionMax() < WireLimits.VERSION_MIN
+                                            ? "upgrade the driver or the nextval command to that release"
+                                            : "upgrade the cluster, or use the driver of its release"));
             return;
         }
         properties = hello.properties();
@@ -100,18 +100,7 @@ final class Handshake {
         login =
                 new LoginFlow(
                         services, client, new LoginFrames(version, client), context.executor());
-        if (services.authenticator().auth() == Auth.SCRAM && version < VersionAdapter.LOGIN) {
-            login.fail(
-                    SqlState.INVALID_AUTHORIZATION,
-                    "this server requires a login, which needs a driver with protocol"
-                            + " version "
-                            + VersionAdapter.LOGIN
-                            + "; the client speaks "
-                            + version,
-                    "old driver");
-        } else {
-            login.start();
-        }
+        login.start();
     }
 
     /** During a SCRAM exchange, a violation counts as a failed login. */

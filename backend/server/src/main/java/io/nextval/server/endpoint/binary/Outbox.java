@@ -111,9 +111,8 @@ final class Outbox {
     }
 
     private byte[] encode(int requestId, Frame frame) {
-        Frame sent = VersionAdapter.downgrade(client.version(), frame);
         try {
-            return FrameCodec.encode(requestId, sent);
+            return FrameCodec.encode(requestId, frame);
         } catch (WireException e) {
             return FrameCodec.encode(requestId, unsendable(e));
         }

@@ -12,7 +12,6 @@ import io.nextval.wire.Frame;
 import io.nextval.wire.Next;
 import io.nextval.wire.NextByName;
 import io.nextval.wire.NumberFor;
-import io.nextval.wire.Prepare;
 import io.nextval.wire.Reserve;
 import io.nextval.wire.SetValue;
 
@@ -105,8 +104,6 @@ record SlowCall(
             appendStatement(line, execute.sql());
         } else if (request instanceof Compile compile) {
             appendStatement(line, compile.sql());
-        } else if (request instanceof Prepare prepare) {
-            appendStatement(line, prepare.sql());
         } else {
             line.append(request.getClass().getSimpleName());
         }

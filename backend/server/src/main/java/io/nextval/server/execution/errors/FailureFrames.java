@@ -100,17 +100,6 @@ public final class FailureFrames {
         return new Failure(SqlState.CANNOT_CONNECT_NOW, Retry.SAFE, why, "", "", 0);
     }
 
-    /** The node's heap is full during an upgrade; this attempt was not executed. */
-    public static Failure fullWithoutBudget() {
-        return new Failure(
-                SqlState.OUT_OF_MEMORY,
-                Retry.SAFE,
-                "no room for more data: this node's memory budget is used up",
-                "The cluster has no shared budget until every node has been upgraded.",
-                "Give every node a larger heap, and upgrade or remove the older nodes.",
-                0);
-    }
-
     /** A queue is full; nothing was executed. */
     public static Failure overloaded(String what) {
         return new Failure(

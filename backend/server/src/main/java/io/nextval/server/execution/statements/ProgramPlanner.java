@@ -119,7 +119,7 @@ final class ProgramPlanner {
         } else if (statement instanceof AlterSequence alter) {
             return alter("ALTER SEQUENCE", alter.name(), alter.ifExists(), sessionSchema, schemas);
         } else if (statement instanceof RenameSequence rename) {
-            return rename(rename, true, sessionSchema, schemas);
+            return rename(rename, sessionSchema, schemas);
         } else if (statement instanceof CommentOnSequence comment) {
             return alter("COMMENT", comment.name(), false, sessionSchema, schemas);
         } else if (statement instanceof AddOptimizer add) {
@@ -198,18 +198,15 @@ final class ProgramPlanner {
     }
 
     /**
-     * The program lists the old name, which a driver looks up in its search path.
-     *
-     * @param withNewName whether the new name follows, so that the driver keeps its currval
+     * The program lists the old name, which a driver looks up in its search path, and then the new
+     * one, so that the driver keeps its currval.
      */
-    static Program rename(
-            RenameSequence rename, boolean withNewName, String sessionSchema, Schemas schemas)
+    private static Program rename(RenameSequence rename, String sessionSchema, Schemas schemas)
             throws SqlException {
         CommandPlanner.schema(
                 rename.name(), rename.ifExists(), sessionSchema, schemas, Schemas.Use.ALTER);
         List<SequenceRef> sequences = new ArrayList<>();
-        for (QualifiedName name :
-                withNewName ? List.of(rename.name(), rename.newName()) : List.of(rename.name())) {
+        for (QualifiedName name : List.of(rename.name(), rename.newName())) {
             String schema = Schemas.nameOf(name, sessionSchema);
             sequences.add(new SequenceRef(schema, name.name(), Slots.of(schema, name.name())));
         }

@@ -34,7 +34,6 @@ import io.nextval.server.execution.statements.select.CounterStatements;
 import io.nextval.server.execution.statements.select.ForwardSetvalStatement;
 import io.nextval.server.execution.statements.select.NumberForStatement;
 import io.nextval.server.execution.statements.select.ReferenceCheck;
-import io.nextval.server.execution.statements.select.SelectPlanner;
 import io.nextval.server.query.run.Actor;
 import io.nextval.server.query.run.SessionInfo;
 import io.nextval.server.security.auth.SessionUser;
@@ -64,7 +63,6 @@ import io.nextval.wire.Failure;
 import io.nextval.wire.Frame;
 import io.nextval.wire.Notice;
 import io.nextval.wire.NumberFor;
-import io.nextval.wire.Prepare;
 import io.nextval.wire.Program;
 import io.nextval.wire.Redirect;
 import io.nextval.wire.RedirectReason;
@@ -84,11 +82,6 @@ import java.util.concurrent.Executor;
  * Called on the parser threads; never blocks.
  */
 public final class StatementRouter implements AutoCloseable {
-    private static final int EXPRESSIONS_VERSION = 5;
-
-    /** The first version of the wire protocol in which the program of a rename has the new name. */
-    private static final int NEW_NAME_VERSION = 5;
-
     private static final Failure NO_TICKET =
             FailureFrames.of(SqlState.PROTOCOL_VIOLATION, "a command requires a request id");
 
@@ -159,29 +152,12 @@ public final class StatementRouter implements AutoCloseable {
     public Outcome compile(Compile request, ClientInfo client) {
         try {
             Reading reading = cache.parse(request.sql());
-            checkVersion(reading, client);
             return backticks.meant(
                     reading,
                     request.schema(),
                     meant -> compile(meant, reading.notices(), request, client));
         } catch (SqlException e) {
             return new Answered(FailureFrames.of(e));
-        }
-    }
-
-    /** Clients of the older protocols cannot evaluate expressions. */
-    private static void checkVersion(Reading reading, ClientInfo client) throws SqlException {
-        if (client.version() >= EXPRESSIONS_VERSION) {
-            return;
-        }
-        SqlException e = reading.withoutExpressions();
-        if (e == null
-                && reading.statement() instanceof Select select
-                && !SelectPlanner.isPlain(select)) {
-            e = SelectPlanner.castOfCast();
-        }
-        if (e != null) {
-            throw e;
         }
     }
 
@@ -202,7 +178,7 @@ public final class StatementRouter implements AutoCloseable {
         }
         return attempt(
                 client.sessionUser(),
-                context -> compiled(statement, notices, request, names, context, client));
+                context -> compiled(statement, notices, request, names, context));
     }
 
     /** The driver answers CURRVAL itself, so the privilege for it is checked here. */
@@ -211,39 +187,15 @@ public final class StatementRouter implements AutoCloseable {
             List<String> notices,
             Compile request,
             Map<Integer, String> names,
-            PlanningContext context,
-            ClientInfo client)
+            PlanningContext context)
             throws SqlException {
-        Program plain =
-                statement instanceof RenameSequence rename && client.version() < NEW_NAME_VERSION
-                        ? ProgramPlanner.rename(rename, false, request.schema(), context.schemas())
-                        : ProgramPlanner.plan(
-                                statement, request.schema(), names, context.schemas());
+        Program plain = ProgramPlanner.plan(statement, request.schema(), names, context.schemas());
         Program program =
                 plain.with(
                         notices.stream().map(text -> new Notice(SqlState.WARNING, text)).toList());
         return context.actor().unlimited()
                 ? new Answered(program)
                 : later(references.readable(program, context.actor()));
-    }
-
-    /** Compiles a statement for a client of protocol version 1. */
-    public Outcome prepare(Prepare request, ClientInfo client) {
-        return planned(compile(new Compile(request.schema(), request.sql(), List.of()), client));
-    }
-
-    private static Outcome planned(Outcome compiled) {
-        if (compiled instanceof Later later) {
-            return new Later(later.outcome().thenApply(StatementRouter::planned));
-        } else if (compiled instanceof Answered answered
-                && answered.frame() instanceof Program program) {
-            try {
-                return new Answered(Version1Plans.of(program));
-            } catch (SqlException e) {
-                return new Answered(FailureFrames.of(e));
-            }
-        }
-        return compiled;
     }
 
     /** Runs a query, or returns the log command for a statement. */
@@ -255,7 +207,6 @@ public final class StatementRouter implements AutoCloseable {
         }
         try {
             Reading reading = cache.parse(request.sql());
-            checkVersion(reading, client);
             return backticks.meant(
                     reading, request.schema(), meant -> execute(meant, request, client));
         } catch (SqlException e) {
@@ -274,9 +225,9 @@ public final class StatementRouter implements AutoCloseable {
                 && reading != null
                 && reading.folded() == null
                 && !call.function().onlyReads()) {
-            return reading.withoutExpressions() == null
-                    ? counters.execute(call, request, client)
-                    : execute(call, request, client);
+            return reading.computed()
+                    ? execute(call, request, client)
+                    : counters.execute(call, request, client);
         }
         Expression.NumberFor number = NumberForStatement.in(statement);
         return number != null

@@ -34,6 +34,7 @@ class PeerInquiryTest {
                                 List.of(),
                                 new LateAddress(new HostPort("127.0.0.1", peer.getLocalPort())),
                                 new ForeignPeers(identity, directory, reason -> {}),
+                                new OldPeers(3, failure -> {}),
                                 port,
                                 ServerTls.OFF)) {
             inquiry.admit();

@@ -14,11 +14,4 @@ class SequencerGroupsTest {
         assertThat(SequencerGroups.agreed(List.of(2, 2))).isEqualTo(2);
         assertThat(SequencerGroups.agreed(List.of(2, 5))).isEqualTo(5);
     }
-
-    @Test
-    void createsTheGroupsOfAnEarlierReleaseIfAPeerRunsOne() {
-        assertThat(SequencerGroups.agreed(List.of(0))).isEqualTo(4);
-        assertThat(SequencerGroups.agreed(List.of(2, 0))).isEqualTo(4);
-        assertThat(SequencerGroups.agreed(List.of(2, 0, 2, 2))).isEqualTo(6);
-    }
 }

@@ -141,14 +141,6 @@ class ClusterClockTest {
     }
 
     @Test
-    void peersOfAnOlderReleaseCountOnlyForTheQuorum() {
-        clock.received("n2", 0, nanos);
-        hear();
-        assertThat(agreed()).isEqualTo(trueTime());
-        assertThat(problems()).isEmpty();
-    }
-
-    @Test
     void discardsAnAnswerThatWaitedThroughAPause() {
         hear(RIGHT, RIGHT);
         long sentMillis = trueTime().toEpochMilli();

@@ -13,7 +13,6 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.Random;
 import java.util.Set;
-import java.util.stream.Stream;
 
 @Timeout(30)
 final class HeartbeatCodecTest {
@@ -43,12 +42,6 @@ final class HeartbeatCodecTest {
     }
 
     @Test
-    void readsAHeartbeatOfAReleaseThatSendsNoTime() {
-        assertThat(HeartbeatCodec.decode(text(Arrays.copyOf(BYTES, BYTES.length - 1))))
-                .isEqualTo(new Timed(SAMPLE, 0));
-    }
-
-    @Test
     void decodesOrRefusesDamagedBytes() {
         Random random = new Random(Seed.next("HeartbeatCodecTest"));
         for (int run = 0; run < 20_000; run++) {
@@ -69,23 +62,5 @@ final class HeartbeatCodecTest {
                                             decoded[0].heartbeat(), decoded[0].wallMillis())))
                     .isEqualTo(decoded[0]);
         }
-    }
-
-    /** The answers are those of the three releases. */
-    @Test
-    void tellsTheReleasesApartByTheirOldAnswers() {
-        assertThat(
-                        Stream.of(
-                                        "",
-                                        "groups",
-                                        "groups 0 2",
-                                        "groups 1 connected",
-                                        "groups partial slow",
-                                        LegacyStatus.answer(SAMPLE))
-                                .map(LegacyStatus::version))
-                .containsExactly(1, 2, 2, 3, 3, 4);
-        assertThat(LegacyStatus.heartbeat("", 0, 2).ready()).containsOnly(0, 1);
-        assertThat(LegacyStatus.heartbeat("groups 1 connected", 0, 2).ready()).containsOnly(1);
-        assertThat(LegacyStatus.answer(SAMPLE)).startsWith("groups partial slow");
     }
 }

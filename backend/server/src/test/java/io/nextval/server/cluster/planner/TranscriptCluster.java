@@ -264,7 +264,6 @@ final class TranscriptCluster {
     private static int version(TranscriptAttributes attributes) {
         return switch (attributes.text("version")) {
             case "unknown" -> ClusterVersion.UNKNOWN;
-            case "early-0.1.0" -> ClusterVersion.FIRST;
             case "0.1.0" -> ClusterVersion.SECOND;
             case "0.2.0" -> ClusterVersion.V0_2;
             case "current" -> ClusterVersion.CURRENT;

@@ -233,7 +233,7 @@ final class ScenarioTest {
                     .allMatch(group -> group.state.clusterVersion() == ClusterVersion.V0_2);
             if (node.id.equals("n3")) {
                 assertThat(obstacles(cluster, Action.Kind.UPGRADE))
-                        .containsExactly("node n3 runs release 0.2.0");
+                        .containsExactly("node n3 runs an older release");
             }
             node.kill();
             node.version = ClusterVersion.CURRENT;
@@ -264,25 +264,6 @@ final class ScenarioTest {
 
         cluster.checks.throwIfViolated();
         assertThat(group.peers.voters()).containsExactly("n2", "n4", "n5");
-    }
-
-    /** Such a node would hand the group straight back. */
-    @RepeatedTest(SEEDS)
-    void aSlowLeaderKeepsItsGroupsAmongNodesOfTheFirstRelease() {
-        SimulatedCluster cluster = new SimulatedCluster(seed);
-        cluster.bootstrap("aaa", 3, ClusterVersion.FIRST);
-        cluster.run(5);
-        cluster.node("n2").kill();
-        cluster.node("n2").version = ClusterVersion.CURRENT;
-        cluster.node("n2").start();
-        cluster.run(15);
-        assertThat(cluster.leaders().get(1)).isEqualTo("n2");
-
-        slowDisk(cluster, "n2", true);
-        cluster.run(30);
-
-        cluster.checks.throwIfViolated();
-        assertThat(cluster.leaders().get(1)).isEqualTo("n2");
     }
 
     @RepeatedTest(SEEDS)

@@ -11,7 +11,6 @@ import io.nextval.server.cluster.control.Loop;
 import io.nextval.server.cluster.health.ClusterHealth;
 import io.nextval.server.cluster.health.GroupHealth;
 import io.nextval.server.cluster.health.Heartbeat;
-import io.nextval.server.cluster.health.LegacyStatus;
 import io.nextval.server.cluster.health.Observation;
 import io.nextval.server.cluster.health.Timing;
 import io.nextval.server.cluster.planner.Settings;
@@ -38,7 +37,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 
 /**
  * A node: its disk, its faults, and a process with the real {@link Controller} and {@link
@@ -47,8 +45,6 @@ import java.util.regex.Pattern;
  */
 final class SimulatedNode {
     private static final long WARM_UP = 3 * SECONDS;
-    private static final Pattern WORDS_SINCE_V0_2 = Pattern.compile(" [a-z]+");
-    private static final Pattern WORDS_SINCE_V0_3 = Pattern.compile(" heartbeats");
 
     final String id;
     final String peer;
@@ -146,21 +142,6 @@ final class SimulatedNode {
         }
     }
 
-    /** What a poll of this node returns, after the translation that an older version needs. */
-    private Heartbeat heartbeat() {
-        Heartbeat own = controller().heartbeat();
-        if (version >= ClusterVersion.V0_3) {
-            return own;
-        }
-        Pattern unknownWords = version == ClusterVersion.V0_2 ? WORDS_SINCE_V0_3 : WORDS_SINCE_V0_2;
-        String answer =
-                version == ClusterVersion.FIRST
-                        ? ""
-                        : unknownWords.matcher(LegacyStatus.answer(own)).replaceAll("");
-
-        return LegacyStatus.heartbeat(answer, cluster.heapBytes, replicas.size());
-    }
-
     private final class ServerProcess implements LocalGroups, Loop, Waiter {
         private final long startNanos = cluster.time.nanos();
         private final Controller controller =
@@ -184,7 +165,7 @@ final class SimulatedNode {
                             && cluster.connects(SimulatedNode.this, other)
                             && (cluster.lostHeartbeats == 0
                                     || cluster.random.nextDouble() > cluster.lostHeartbeats)) {
-                        controller.received(other.id, other.heartbeat());
+                        controller.received(other.id, other.controller().heartbeat());
                     }
                 }
             }
@@ -206,9 +187,7 @@ final class SimulatedNode {
             if (known == null && peer.equals(id)) {
                 var unused = replica(0).submit(new RecordNodeCommand(record));
             } else if ((known == null || !known.zone().equals(zone))
-                    && (version > ClusterVersion.FIRST
-                            && (known == null
-                                    || health.olderThan(ClusterVersion.SECOND).isEmpty()))) {
+                    && (known == null || health.olderThan(ClusterVersion.SECOND).isEmpty())) {
                 var unused = replica(0).submit(new AdmitNodeCommand(record, zone));
             }
             for (GroupHealth group : health.groups()) {

@@ -7,36 +7,27 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.List;
-import java.util.stream.Stream;
 
 /** The coordinator's export has the digest "a". */
 @Timeout(10)
 final class ExportVotesTest {
     @ParameterizedTest
     @CsvSource({
-        "1, a,           false, CONFIRMED",
-        "1, b,           true,  OPEN",
-        "3, a a,         false, CONFIRMED",
-        "3, a b a,       false, CONFIRMED",
-        "3, a none none, true,  OPEN",
-        "3, a b none,    true,  OPEN",
-        "3, a b c,       true,  OPEN",
-        "3, a b b,       false, OUTVOTED",
-        "5, a a,         true,  OPEN",
-        "5, a b b,       true,  OPEN",
-        "3, a old old,   false, CONFIRMED",
-        "3, a old none,  false, CONFIRMED",
-        "3, a old,       false, OPEN",
-        "3, a old,       true,  CONFIRMED",
-        "3, a old b,     true,  OPEN"
+        "1, a,           CONFIRMED",
+        "1, b,           OPEN",
+        "3, a a,         CONFIRMED",
+        "3, a b a,       CONFIRMED",
+        "3, a none none, OPEN",
+        "3, a b none,    OPEN",
+        "3, a b c,       OPEN",
+        "3, a b b,       OUTVOTED",
+        "5, a a,         OPEN",
+        "5, a b b,       OPEN"
     })
     void onlyAMajorityOfTheVotersConfirmsOrOutvotesAnExport(
-            int voters, String votes, boolean expired, ExportVotes.Verdict verdict) {
-        List<String> cast =
-                Stream.of(votes.split(" ", -1))
-                        .map(vote -> vote.equals("old") ? ExportVotes.OLDER_RELEASE : vote)
-                        .toList();
+            int voters, String votes, ExportVotes.Verdict verdict) {
+        List<String> cast = List.of(votes.split(" ", -1));
 
-        assertThat(ExportVotes.of("a", voters, cast, expired)).isEqualTo(verdict);
+        assertThat(ExportVotes.of("a", voters, cast)).isEqualTo(verdict);
     }
 }

@@ -2,8 +2,6 @@ package io.nextval.server.consensus.peers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import static java.util.Objects.requireNonNull;
-
 import io.nextval.server.command.AdmitNodeCommand;
 import io.nextval.server.command.Batch;
 import io.nextval.server.command.Command;
@@ -17,7 +15,6 @@ import io.nextval.server.state.GroupState;
 import io.nextval.server.state.value.Answer;
 import io.nextval.wire.Ticket;
 
-import org.apache.ratis.protocol.Message;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -70,16 +67,6 @@ class PeerRequestsTest {
                         "node \"n3\" is still a member of the cluster, with another data directory. If that directory is lost, run ALTER CLUSTER REMOVE NODE n3 and then"
                                 + " let the node join with an empty one. Otherwise, choose"
                                 + " another id.");
-    }
-
-    @Test
-    void answersTheFeatureQuestionsOfEarlierReleases() {
-        for (String kind :
-                "databases members keys creations replicas budgets stamps".split(" ", -1)) {
-            Message answer = PeerRequests.answer(Message.valueOf("reads " + kind + "?"));
-            assertThat(requireNonNull(answer, kind).getContent().toStringUtf8()).isEqualTo("yes");
-        }
-        assertThat(PeerRequests.answer(Message.valueOf("n3"))).isNull();
     }
 
     private static boolean acceptable(Command command, boolean allSupport) {

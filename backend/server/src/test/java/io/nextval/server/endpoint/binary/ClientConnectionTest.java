@@ -11,7 +11,6 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.DecoderException;
 import io.nextval.server.security.auth.SessionUser;
-import io.nextval.wire.Compile;
 import io.nextval.wire.Envelope;
 import io.nextval.wire.Execute;
 import io.nextval.wire.Failure;
@@ -21,8 +20,6 @@ import io.nextval.wire.Hello;
 import io.nextval.wire.InOrder;
 import io.nextval.wire.Result;
 import io.nextval.wire.Retry;
-import io.nextval.wire.SetValue;
-import io.nextval.wire.Ticket;
 import io.nextval.wire.Welcome;
 import io.nextval.wire.WireLimits;
 import io.nextval.wire.codec.FrameCodec;
@@ -33,12 +30,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.LoggerFactory;
 
-import java.math.BigDecimal;
 import java.nio.ByteBuffer;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -46,9 +41,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
-/** The replies of one connection for each negotiated version, on an embedded channel. */
+/** The replies of one connection, on an embedded channel. */
 @Timeout(60)
 class ClientConnectionTest {
     private static final Frame QUERY = new Execute(-1, null, "public", "SELECT 1", List.of());
@@ -105,19 +99,20 @@ class ClientConnectionTest {
         assertThat(clients).containsExactly(client(WireLimits.VERSION_MAX));
     }
 
-    @Test
-    void keepsToVersion1WithAClientOfVersion1() {
-        assertThat(hello(1, 1)).isEqualTo(1);
-        assertThat(ask(QUERY)).isEqualTo(answer);
-        assertThat(clients).containsExactly(client(1));
-    }
-
-    @Test
-    void refusesAVersionThatItDoesNotSpeak() {
-        assertThat(ask(new Hello(98, 99, "test", Map.of())))
+    @ParameterizedTest
+    @CsvSource({
+        "4, 4, upgrade the driver",
+        "4, 6, upgrade the driver",
+        "98, 99, upgrade the cluster"
+    })
+    void refusesAVersionThatItDoesNotSpeak(int min, int max, String remedy) {
+        assertThat(ask(new Hello(min, max, "test", Map.of())))
                 .isInstanceOfSatisfying(
                         Goodbye.class,
-                        goodbye -> assertThat(goodbye.reason()).contains("98 to 99"));
+                        goodbye -> {
+                            assertThat(goodbye.sqlState()).isEqualTo("08P01");
+                            assertThat(goodbye.reason()).contains(min + " to " + max, remedy);
+                        });
     }
 
     /** Otherwise a client could fill the log by starting many handshakes. */
@@ -139,32 +134,6 @@ class ClientConnectionTest {
         assertThat(lines.list).isEmpty();
     }
 
-    static Stream<Frame> framesOfVersion2() {
-        return Stream.of(
-                new Compile("public", "SELECT 1", List.of()),
-                new SetValue(1, new Ticket(1, 1, 1), "public", "a", 5, true));
-    }
-
-    @ParameterizedTest
-    @MethodSource("framesOfVersion2")
-    void takesFramesOfVersion2OnlyOnAConnectionOfVersion2(Frame frame) {
-        assertThat(hello(1, 2)).isEqualTo(2);
-        assertThat(ask(frame)).isEqualTo(answer);
-        assertThat(handled).containsExactly(frame);
-    }
-
-    @ParameterizedTest
-    @MethodSource("framesOfVersion2")
-    void endsAConnectionOfVersion1ThatSendsAFrameOfVersion2(Frame frame) {
-        hello(1, 1);
-        assertThat(ask(frame))
-                .isEqualTo(
-                        new Goodbye(
-                                "08P01",
-                                "protocol version 1 has no frame of type " + frame.type()));
-        assertThat(handled).isEmpty();
-    }
-
     private static Result result(@Nullable Object... values) {
         List<ResultColumn> columns =
                 Collections.nCopies(values.length, new ResultColumn("x", "text"));
@@ -172,32 +141,8 @@ class ClientConnectionTest {
     }
 
     @Test
-    void sendsNewKindsOfValuesAsTextsToAClientOfVersion1() {
-        hello(1, 1);
-        answer =
-                result(
-                        7L,
-                        null,
-                        true,
-                        "x",
-                        new BigDecimal("1E+2"),
-                        0.5,
-                        Instant.parse("2026-01-02T03:04:05.000600Z"));
-        assertThat(ask(QUERY))
-                .isEqualTo(
-                        result(7L, null, true, "x", "100", "0.5", "2026-01-02 03:04:05.000600+00"));
-    }
-
-    @Test
-    void sendsNewKindsOfValuesAsTheyAreToAClientOfVersion2() {
-        hello(1, 2);
-        answer = result(new BigDecimal("1.50"), 0.5, Instant.parse("2026-01-02T03:04:05Z"));
-        assertThat(ask(QUERY)).isEqualTo(answer);
-    }
-
-    @Test
     void reportsAnAnswerThatExceedsTheFrameLimit() {
-        hello(1, 2);
+        hello(4, 7);
         answer = result("x".repeat(WireLimits.FRAME_BYTES_MAX));
         assertThat(ask(QUERY))
                 .isInstanceOfSatisfying(
@@ -217,8 +162,7 @@ class ClientConnectionTest {
         EmbeddedChannel full =
                 TestConnections.channel(shared, (request, id, replies) -> admitted.add(id));
         full.writeInbound(
-                Unpooled.wrappedBuffer(
-                        FrameCodec.encode(1, new Hello(1, InOrder.VERSION, "test", Map.of()))));
+                Unpooled.wrappedBuffer(FrameCodec.encode(1, new Hello(7, 7, "test", Map.of()))));
         full.runPendingTasks();
         for (int bytes = 1 << 30; bytes > 0; bytes /= 2) {
             while (shared.statements().take(bytes)) {
@@ -234,12 +178,5 @@ class ClientConnectionTest {
 
         assertThat(admitted).containsExactly(2);
         assertThat(full.finishAndReleaseAll()).isTrue();
-    }
-
-    @Test
-    void closesAnOlderConnectionThatSendsOrderedRequests() {
-        hello(1, InOrder.VERSION - 1);
-        assertThat(ask(new InOrder(List.of(new Envelope(6, QUERY))))).isInstanceOf(Goodbye.class);
-        assertThat(handled).isEmpty();
     }
 }

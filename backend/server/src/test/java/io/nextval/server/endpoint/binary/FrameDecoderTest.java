@@ -51,7 +51,7 @@ class FrameDecoderTest {
     }
 
     private void beginLargeFrame() {
-        byte[] hello = FrameCodec.encode(1, new Hello(1, 3, "test", Map.of()));
+        byte[] hello = FrameCodec.encode(1, new Hello(7, 7, "test", Map.of()));
         channel.writeInbound(Unpooled.wrappedBuffer(hello));
         assertThat(sent()).isInstanceOf(Welcome.class);
         channel.freezeTime();

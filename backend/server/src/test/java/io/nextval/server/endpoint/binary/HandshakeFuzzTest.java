@@ -136,7 +136,7 @@ class HandshakeFuzzTest {
             if (user.isEmpty()) {
                 user = name;
             }
-            int newest = max.length() == 1 ? max.charAt(0) & 0xF : 3;
+            int newest = max.length() == 1 ? max.charAt(0) & 0xF : 7;
             return new Hello(1, newest, "fuzz", Map.of("user", name));
         }
 

@@ -91,7 +91,7 @@ class HandshakeTest {
     }
 
     private static Hello hello(String user) {
-        return new Hello(1, 3, "test", Map.of("user", user, "applicationName", "app"));
+        return new Hello(7, 7, "test", Map.of("user", user, "applicationName", "app"));
     }
 
     private String challenge(String user) {
@@ -120,7 +120,7 @@ class HandshakeTest {
             assertThat(one(QUERY)).isInstanceOf(Result.class);
             assertThat(clients)
                     .containsExactly(
-                            new ClientInfo(3, new SessionUser(7, "anna"), "app", "embedded"));
+                            new ClientInfo(7, new SessionUser(7, "anna"), "app", "embedded"));
             assertThat(audit.with("event=LOGIN"))
                     .containsExactly(
                             "event=LOGIN user=\"anna\" address=\"embedded\""
@@ -193,18 +193,8 @@ class HandshakeTest {
     }
 
     @Test
-    void refusesAnOldDriver() {
-        assertThat(send(new Hello(1, 2, "test", Map.of("user", "anna"))))
-                .containsExactly(
-                        new Goodbye(
-                                "28000",
-                                "this server requires a login, which needs a driver with protocol"
-                                        + " version 3; the client speaks 2"));
-    }
-
-    @Test
     void refusesAClientWithoutAName() {
-        assertThat(one(new Hello(1, 3, "test", Map.of())))
+        assertThat(one(new Hello(7, 7, "test", Map.of())))
                 .isInstanceOfSatisfying(
                         Goodbye.class, e -> assertThat(e.sqlState()).isEqualTo("28000"));
     }

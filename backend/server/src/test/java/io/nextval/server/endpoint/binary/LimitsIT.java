@@ -144,7 +144,7 @@ class LimitsIT {
     void timesOutASlowSenderLikeASilentClient() throws IOException {
         WireClient silent = raw();
         WireClient stranger = raw();
-        byte[] hello = FrameCodec.encode(1, new Hello(1, 3, "drip", Map.of("user", "anna")));
+        byte[] hello = FrameCodec.encode(1, new Hello(7, 7, "drip", Map.of("user", "anna")));
         int[] next = {0};
         var unused =
                 drip.scheduleAtFixedRate(
@@ -311,7 +311,7 @@ class LimitsIT {
 
     @Test
     void survivesTruncatedAndMalformedFrames() throws IOException {
-        byte[] hello = FrameCodec.encode(1, new Hello(1, 3, "test", Map.of("user", "anna")));
+        byte[] hello = FrameCodec.encode(1, new Hello(7, 7, "test", Map.of("user", "anna")));
         for (int cut = 0; cut < hello.length; cut++) {
             WireClient client = raw();
             client.sendBytes(Arrays.copyOf(hello, cut));

@@ -79,8 +79,7 @@ final class LimitTests {
             case REQUESTS_PER_GROUP -> "ProposerTest.refusesRequestsOnlyWhileTheQueueIsFull";
             case READS_WAITING -> "LinearizableReadsTest.refusesReadsWhenTheQueueIsFull";
             case HELD_ANSWERS -> "HeldAnswersTest.takesNoMoreThanTheLimit";
-            case VALUES_PER_REQUEST ->
-                    "ForeignVersionsIT.givesOutNoMoreValuesInOneRequestThanTheLimit";
+            case VALUES_PER_REQUEST -> "RawClientIT.givesOutNoMoreValuesInOneRequestThanTheLimit";
             case RESULT_ROWS -> "CatalogQueriesTest.endsResultsThatAreTooLarge";
             case RESULT_BYTES -> "CatalogQueriesTest.endsResultsThatAreTooLarge";
             case QUERY_BYTES -> "CatalogQueriesTest.endsSortsThatNeedTooMuchMemory";

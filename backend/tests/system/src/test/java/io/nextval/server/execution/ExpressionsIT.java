@@ -3,15 +3,10 @@ package io.nextval.server.execution;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.nextval.testkit.WireClient;
 import io.nextval.wire.Compile;
 import io.nextval.wire.Execute;
-import io.nextval.wire.Failure;
-import io.nextval.wire.Frame;
 import io.nextval.wire.Next;
 import io.nextval.wire.NextByName;
-import io.nextval.wire.Prepare;
-import io.nextval.wire.Program;
 import io.nextval.wire.Reserve;
 
 import org.junit.jupiter.api.AfterAll;
@@ -23,7 +18,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -439,44 +433,6 @@ final class ExpressionsIT {
         assertFails(state, "SELECT " + call);
         assertThat(row("SELECT count(*) FROM nextval.series WHERE sequence_name = 'counted'"))
                 .isEqualTo("0");
-    }
-
-    /** The states and messages are those of the releases that speak these versions. */
-    @ParameterizedTest
-    @CsvSource(
-            delimiter = '#',
-            quoteCharacter = '`',
-            textBlock =
-                    """
-        0AX00 # || is not supported # SELECT 'INV-' || nextval('untouched')
-        0AX00 # function to_char is not supported # SELECT to_char(number_for('untouched', 'k'), '000')
-        0AX00 # a cast of a cast is not supported # SELECT nextval('untouched')::int::text
-        0AX00 # a column of generate_series is not supported # SELECT g, nextval('untouched') FROM generate_series(1, 2) g
-        42883 # function nextval takes one argument # SELECT nextval('un' || 'touched')
-        42883 # function setval takes the name of a sequence # SELECT setval('untouched', 950 + 1)
-        """)
-    void olderProtocolsKeepTheirRefusal(String state, String message, String sql)
-            throws IOException, SQLException {
-        for (int version = 1; version <= 4; version++) {
-            try (WireClient client = node.wire(version)) {
-                Frame request =
-                        version == 1
-                                ? new Prepare("public", sql)
-                                : new Compile("public", sql, List.of());
-                assertThat(client.request(request))
-                        .isInstanceOfSatisfying(
-                                Failure.class,
-                                failure -> {
-                                    assertThat(failure.sqlState()).isEqualTo(state);
-                                    assertThat(failure.message()).startsWith(message);
-                                });
-            }
-        }
-        try (WireClient client = node.wire(5)) {
-            assertThat(client.request(new Compile("public", sql, List.of())))
-                    .isInstanceOf(Program.class);
-        }
-        assertUntouched();
     }
 
     private interface Work {

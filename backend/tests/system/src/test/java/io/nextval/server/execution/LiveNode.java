@@ -147,12 +147,12 @@ public final class LiveNode implements AutoCloseable {
                 "jdbc:nextval://127.0.0.1:" + listener.address().port() + "/public", properties);
     }
 
-    /** A connection without a driver that speaks this version of the protocol. */
-    WireClient wire(int version) throws IOException {
+    /** A connection without a driver. */
+    WireClient wire() throws IOException {
         int port = listener.address().port();
         WireClient client = WireClient.raw(new NodeAddress("live", directory, port, 0, 0), LIMIT);
-        Frame welcome = client.request(new Hello(version, version, "test", Map.of("user", "anna")));
-        if (welcome instanceof Welcome agreed && agreed.version() == version) {
+        Frame welcome = client.request(new Hello(7, 7, "test", Map.of("user", "anna")));
+        if (welcome instanceof Welcome) {
             return client;
         }
         client.close();

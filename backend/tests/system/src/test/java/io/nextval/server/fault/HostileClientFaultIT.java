@@ -160,7 +160,7 @@ class HostileClientFaultIT {
         NodeProcess node = cluster.nodes().get(0);
         String url = firstLogin(cluster);
         String name = "\u0001".repeat(490);
-        Hello hello = new Hello(1, 3, "", Map.of("user", name, "applicationName", name));
+        Hello hello = new Hello(7, 7, "", Map.of("user", name, "applicationName", name));
         int before = node.errors().length();
         long refused = refusedLogins(node);
         long begin = System.nanoTime();

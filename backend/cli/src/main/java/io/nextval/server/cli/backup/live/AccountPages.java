@@ -6,7 +6,6 @@ import io.nextval.server.command.value.AccountEntry;
 import io.nextval.server.command.value.CounterChoice;
 import io.nextval.server.command.value.Summary;
 import io.nextval.server.state.value.Grid;
-import io.nextval.sql.error.SqlState;
 import io.nextval.sql.model.Days;
 import io.nextval.sql.model.QualifiedName;
 
@@ -33,15 +32,8 @@ import java.util.Objects;
  */
 public final class AccountPages {
 
-    /** Release 0.1.0 lacks the last columns, and reports log times instead of dates. */
-    private static final int COLUMNS_WITH_DATES = 12;
-
-    /** Releases up to 0.4.0 have no summaries, and cannot look accounts up by their last number. */
-    private static final int COLUMNS_WITHOUT_SUMMARIES = 16;
-
     private final Connection cluster;
     private final DumpPages pages;
-    private boolean knowsSummaries;
 
     /**
      * A sequence that keeps accounts.
@@ -98,9 +90,8 @@ public final class AccountPages {
         }
     }
 
-    private String query(boolean up) {
-        return "SELECT * FROM nextval.numbers WHERE sequence_schema = ? AND sequence_name = ? AND "
-                + (knowsSummaries ? "last_number " : "number ")
+    private static String query(boolean up) {
+        return "SELECT * FROM nextval.numbers WHERE sequence_schema = ? AND sequence_name = ? AND last_number "
                 + (up ? ">= ? ORDER BY number" : "<= ? ORDER BY number DESC")
                 + " LIMIT ?";
     }
@@ -125,18 +116,10 @@ public final class AccountPages {
             try (ResultSet row = query.executeQuery()) {
                 return row.next() ? row.getObject(1, Long.class) : null;
             }
-        } catch (SQLException e) {
-            if (SqlState.UNDEFINED_TABLE.equals(e.getSQLState())) {
-                return null;
-            }
-            throw e;
         }
     }
 
-    private AccountEntry entry(ResultSet row, long increment) throws SQLException {
-        int columns = row.getMetaData().getColumnCount();
-        boolean dated = columns >= COLUMNS_WITH_DATES;
-        knowsSummaries = columns > COLUMNS_WITHOUT_SUMMARIES;
+    private static AccountEntry entry(ResultSet row, long increment) throws SQLException {
         AccountEntry.Kind kind =
                 AccountEntry.Kind.valueOf(row.getString("state").toUpperCase(Locale.ROOT));
         long number = row.getLong("number");
@@ -164,10 +147,10 @@ public final class AccountPages {
                 number,
                 last,
                 step,
-                dated ? millis(row, "drawn_at") : 0,
+                millis(row, "drawn_at"),
                 text(row, "drawn_by"),
                 text(row, "key"),
-                dated ? millis(row, "ended_at") : 0,
+                millis(row, "ended_at"),
                 text(row, "ended_by"),
                 text(row, "reason"));
     }

@@ -35,8 +35,6 @@ public final class DumpPages {
             SELECT kind, name, create_statement, more_statements
             FROM nextval.dump_catalog WHERE kind = ? AND name > ? ORDER BY name LIMIT ?\
             """;
-    private static final int COLUMNS_UP_TO_0_2 = 6;
-    private static final int COLUMNS_UP_TO_0_4 = 10;
     private static final int ROWS_MAX = 20_000;
 
     private final Connection cluster;
@@ -54,16 +52,15 @@ public final class DumpPages {
      * A sequence.
      *
      * @param lastValue the value drawn last, or the next one unless {@code called}
-     * @param mayHaveKeys true if it has idempotency keys, or the cluster is too old to tell
-     * @param id what no other sequence of this cluster ever has; 0 if the cluster is too old to
-     *     tell
+     * @param hasKeys whether it has idempotency keys
+     * @param id what no other sequence of this cluster ever has
      */
     public record Sequence(
             String schema,
             Item item,
             long lastValue,
             boolean called,
-            boolean mayHaveKeys,
+            boolean hasKeys,
             boolean damaged,
             Rate rate,
             long id) {
@@ -115,7 +112,7 @@ public final class DumpPages {
      * Returns all items of one kind.
      *
      * @param kind {@code user}, {@code schema}, or {@code cluster} for the one item that is named
-     *     by the cluster's id; releases up to 0.2.0 lack that
+     *     by the cluster's id
      */
     public List<Item> all(String kind) throws SQLException {
         List<Item> all = new ArrayList<>();
@@ -153,7 +150,7 @@ public final class DumpPages {
                 new Item(counted.item().name(), counted.item().create(), more),
                 counted.lastValue(),
                 counted.called(),
-                counted.mayHaveKeys(),
+                counted.hasKeys(),
                 counted.damaged(),
                 note.or(counted.rate(), Instant.now()),
                 counted.id());
@@ -169,18 +166,15 @@ public final class DumpPages {
     }
 
     private static Sequence counted(ResultSet row) throws SQLException {
-        boolean old = row.getMetaData().getColumnCount() <= COLUMNS_UP_TO_0_2;
         return new Sequence(
                 row.getString(1),
                 item(row),
                 row.getLong(5),
                 row.getBoolean(6),
-                old || row.getBoolean("has_keys"),
-                !old && row.getBoolean("damaged"),
-                old
-                        ? Rate.NONE
-                        : new Rate(row.getLong("drawn_last_hour"), row.getLong("drawn_last_day")),
-                row.getMetaData().getColumnCount() <= COLUMNS_UP_TO_0_4 ? 0 : row.getLong("id"));
+                row.getBoolean("has_keys"),
+                row.getBoolean("damaged"),
+                new Rate(row.getLong("drawn_last_hour"), row.getLong("drawn_last_day")),
+                row.getLong("id"));
     }
 
     private static Item item(ResultSet row) throws SQLException {

@@ -35,7 +35,7 @@ public final class KeyPages {
     }
 
     /**
-     * Sends all keys to the sink; none if the cluster does not support keys.
+     * Sends all keys to the sink.
      *
      * @throws SQLException 42501 if the user is no superuser
      */
@@ -49,12 +49,7 @@ public final class KeyPages {
                         to.take(new AddKeys(name, rows.getString(3)));
                     }
                 } catch (SQLException e) {
-                    String state = String.valueOf(e.getSQLState());
-                    boolean older =
-                            part == 0
-                                    && (state.startsWith("426")
-                                            || state.equals(SqlState.UNDEFINED_OBJECT));
-                    if (older || state.equals(SqlState.INVALID_PARAMETER_VALUE)) {
+                    if (SqlState.INVALID_PARAMETER_VALUE.equals(e.getSQLState())) {
                         return;
                     }
                     throw e;

@@ -1,7 +1,5 @@
 package io.nextval.server.cli.backup.live;
 
-import io.nextval.sql.error.SqlState;
-
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -21,9 +19,6 @@ public final class TransferMark {
             ON m.state <> 'aborted' AND m.sequences IS NOT NULL\
             """;
 
-    /** The mark of a release that neither moves slots nor renames sequences. */
-    private static final TransferMark UNSUPPORTED = new TransferMark(0, 0, List.of());
-
     private record Move(long id, boolean finished) {}
 
     private final long committed;
@@ -40,7 +35,7 @@ public final class TransferMark {
         this.moves = moves;
     }
 
-    /** Reads the mark from a cluster of any version. */
+    /** Reads the mark from a cluster. */
     public static TransferMark read(Connection cluster) throws SQLException {
         try (Statement statement = cluster.createStatement();
                 ResultSet rows = statement.executeQuery(QUERY)) {
@@ -56,17 +51,7 @@ public final class TransferMark {
                 }
             }
             return new TransferMark(committed, finished, moves);
-        } catch (SQLException e) {
-            if (SqlState.UNDEFINED_TABLE.equals(e.getSQLState())) {
-                return UNSUPPORTED;
-            }
-            throw e;
         }
-    }
-
-    /** Whether the cluster's version can move slots and rename sequences. */
-    public boolean supported() {
-        return this != UNSUPPORTED;
     }
 
     /**

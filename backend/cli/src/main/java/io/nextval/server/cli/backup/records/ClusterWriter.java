@@ -20,10 +20,6 @@ import java.util.function.Consumer;
  * @param forgotten receives the cluster's warning that it has not kept all of a record
  */
 public record ClusterWriter(Connection cluster, Consumer<String> forgotten) implements RecordSink {
-    /** What releases up to 0.4.0 say about a summary. */
-    private static final String UNKNOWN_KIND =
-            "not the accounts of a dump: an unknown kind of account";
-
     public ClusterWriter(Connection cluster) {
         this(cluster, warning -> {});
     }
@@ -36,14 +32,6 @@ public record ClusterWriter(Connection cluster, Consumer<String> forgotten) impl
             if (warning != null && SqlState.RECORDS_FORGOTTEN.equals(warning.getSQLState())) {
                 forgotten.accept(String.valueOf(warning.getMessage()));
             }
-        } catch (SQLException e) {
-            if (String.valueOf(e.getMessage()).contains(UNKNOWN_KIND)) {
-                throw new SQLException(
-                        "the accounts have summaries, which releases before 0.5.0 cannot store; upgrade all nodes of the cluster, then run the command again",
-                        SqlState.FEATURE_NOT_SUPPORTED,
-                        e);
-            }
-            throw e;
         }
     }
 

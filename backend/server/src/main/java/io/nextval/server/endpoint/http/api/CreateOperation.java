@@ -49,10 +49,7 @@ final class CreateOperation {
 
     static HttpReply run(Connection connection, String text, Parameters parameters)
             throws SQLException {
-        parameters.allow(
-                Stream.of(OPTIONS, NumberingFields.NAMES, NumberingFields.LATER_NAMES)
-                        .flatMap(List::stream)
-                        .toList());
+        parameters.allow(Stream.of(OPTIONS, NumberingFields.NAMES).flatMap(List::stream).toList());
         Json json = parameters.json();
         QualifiedName name = SequenceQueries.name(text);
         SequenceOptions options = options(parameters);

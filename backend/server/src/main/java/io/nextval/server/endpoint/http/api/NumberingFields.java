@@ -27,15 +27,19 @@ final class NumberingFields {
     static final String STARTING_MONTH = "starting_month";
     static final String TIME_ZONE = "time_zone";
     static final String FORMAT = "format";
-
     static final String STARTING_DAY = "starting_day";
     static final String DATES_IN_ORDER = "dates_in_order";
 
     /** The parameters, fields and columns of {@code nextval.sequences} all have these names. */
-    static final List<String> NAMES = List.of(WITH_SERIES, PER, STARTING_MONTH, TIME_ZONE, FORMAT);
-
-    /** The same for those that release 0.2.0 lacks. */
-    static final List<String> LATER_NAMES = List.of(STARTING_DAY, DATES_IN_ORDER);
+    static final List<String> NAMES =
+            List.of(
+                    WITH_SERIES,
+                    PER,
+                    STARTING_MONTH,
+                    TIME_ZONE,
+                    FORMAT,
+                    STARTING_DAY,
+                    DATES_IN_ORDER);
 
     private NumberingFields() {}
 
@@ -88,22 +92,18 @@ final class NumberingFields {
         return per.name().toLowerCase(Locale.ROOT);
     }
 
-    /**
-     * Reads the current row of {@code nextval.sequences}, without its later formats.
-     *
-     * @param later whether it has the {@link #LATER_NAMES}
-     */
-    static Numbering read(ResultSet row, boolean later) throws SQLException {
+    /** Reads the current row of {@code nextval.sequences}, without its later formats. */
+    static Numbering read(ResultSet row) throws SQLException {
         return new Numbering(
                 row.getBoolean(WITH_SERIES),
                 Objects.requireNonNullElse(per(row.getString(PER)), Per.NONE),
                 Math.max(1, row.getInt(STARTING_MONTH)),
-                later ? Math.max(1, row.getInt(STARTING_DAY)) : 1,
+                Math.max(1, row.getInt(STARTING_DAY)),
                 Objects.requireNonNullElse(row.getString(TIME_ZONE), ""),
                 Objects.requireNonNullElse(row.getString(FORMAT), ""),
                 List.of(),
                 Secret.NONE,
-                later && row.getBoolean(DATES_IN_ORDER));
+                row.getBoolean(DATES_IN_ORDER));
     }
 
     /** Writes the options that are set, so a plain sequence has none of these fields. */

@@ -12,9 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.sql.ResultSet;
-import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
-import java.util.List;
 
 /**
  * A sequence as the API returns it, with the option names of CREATE SEQUENCE.
@@ -50,25 +48,10 @@ record SequenceDescription(
             Durations.text(SequenceDefinition.KEEP_KEYS_SECONDS);
 
     /** The columns of {@code nextval.sequences} that {@link #read} requires. */
-    private static final String COLUMNS =
+    static final String COLUMNS =
             "schema, name, data_type, start_value, increment, min_value, max_value, cycle, cache,"
-                    + " last_value";
-
-    private static final String NUMBERING_COLUMNS =
-            ", "
-                    + String.join(", ", NumberingFields.NAMES)
-                    + ", closed_before, counters, "
-                    + KEEP_KEYS;
-
-    /** The columns to ask for, from those of this release to those that every release has. */
-    static final List<String> COLUMN_LISTS =
-            List.of(
-                    COLUMNS
-                            + NUMBERING_COLUMNS
-                            + ", status, format_changes, "
-                            + String.join(", ", NumberingFields.LATER_NAMES),
-                    COLUMNS + NUMBERING_COLUMNS,
-                    COLUMNS);
+                    + " last_value, closed_before, counters, keep_keys, status, format_changes, "
+                    + String.join(", ", NumberingFields.NAMES);
 
     /** Describes a sequence that was just created. */
     static SequenceDescription of(QualifiedName name, SequenceDefinition definition) {
@@ -94,18 +77,7 @@ record SequenceDescription(
     static SequenceDescription read(ResultSet row) throws SQLException {
         long last = row.getLong("last_value");
         boolean unknown = row.wasNull();
-        ResultSetMetaData columns = row.getMetaData();
-        boolean numbered = false;
-        String keepKeys = KEEP_KEYS_DEFAULT;
-        String status = null;
-        for (int i = 1; i <= columns.getColumnCount(); i++) {
-            numbered |= columns.getColumnLabel(i).equals(NumberingFields.FORMAT);
-            if (columns.getColumnLabel(i).equals("status")) {
-                status = row.getString(i);
-            } else if (columns.getColumnLabel(i).equals(KEEP_KEYS)) {
-                keepKeys = row.getString(i);
-            }
-        }
+        String status = row.getString("status");
         return new SequenceDescription(
                 new QualifiedName(row.getString("schema"), row.getString("name")),
                 row.getString("data_type"),
@@ -115,12 +87,12 @@ record SequenceDescription(
                 row.getLong("max_value"),
                 row.getBoolean("cycle"),
                 row.getLong("cache"),
-                keepKeys,
+                row.getString(KEEP_KEYS),
                 unknown ? null : last,
-                numbered ? NumberingFields.read(row, status != null) : Numbering.NONE,
-                status == null ? null : row.getString("format_changes"),
-                numbered ? row.getString("closed_before") : null,
-                numbered ? row.getObject("counters", Long.class) : null,
+                NumberingFields.read(row),
+                row.getString("format_changes"),
+                row.getString("closed_before"),
+                row.getObject("counters", Long.class),
                 "ready".equals(status) ? null : status);
     }
 

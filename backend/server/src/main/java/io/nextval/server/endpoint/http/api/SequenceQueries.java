@@ -4,7 +4,6 @@ import io.nextval.server.endpoint.http.HttpReply;
 import io.nextval.server.endpoint.http.Json;
 import io.nextval.sql.Parser;
 import io.nextval.sql.error.SqlException;
-import io.nextval.sql.error.SqlState;
 import io.nextval.sql.model.QualifiedName;
 import io.nextval.sql.statement.Show;
 import io.nextval.sql.statement.StatementText;
@@ -20,7 +19,6 @@ import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.sql.Statement;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 
 /**
@@ -68,27 +66,12 @@ final class SequenceQueries {
 
     static HttpReply list(Connection connection, Parameters parameters) throws SQLException {
         parameters.allow(List.of(AFTER));
-        Iterator<String> columns = SequenceDescription.COLUMN_LISTS.iterator();
-        while (true) {
-            try {
-                return list(connection, parameters, columns.next());
-            } catch (SQLException e) {
-                // During a rolling upgrade, a node of an older release may have answered.
-                if (!SqlState.UNDEFINED_COLUMN.equals(e.getSQLState()) || !columns.hasNext()) {
-                    throw e;
-                }
-            }
-        }
-    }
-
-    private static HttpReply list(Connection connection, Parameters parameters, String columns)
-            throws SQLException {
         String after = parameters.text(AFTER);
         List<SequenceDescription> found = new ArrayList<>();
         String warning;
         String sql =
                 "SELECT "
-                        + columns
+                        + SequenceDescription.COLUMNS
                         + " FROM nextval.sequences"
                         + (after == null ? "" : " WHERE schema > ? OR schema = ? AND name > ?")
                         + " ORDER BY schema, name LIMIT "

@@ -224,7 +224,7 @@ public final class CounterStatements {
                             name.schema(),
                             name.name(),
                             key,
-                            view.fullWithoutBudget()));
+                            false));
         }
         Ticket ticket = request.ticket();
         if (ticket == null) {

@@ -4,7 +4,6 @@ import io.nextval.server.cluster.ClusterView;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.NumberForCommand;
 import io.nextval.server.command.value.CommandFormatException;
-import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.endpoint.binary.ClientInfo;
 import io.nextval.server.execution.context.Actors;
 import io.nextval.server.execution.context.Schemas;
@@ -17,7 +16,6 @@ import io.nextval.server.execution.statements.reply.ObservedReplies;
 import io.nextval.server.execution.statements.reply.Outcome;
 import io.nextval.server.query.run.Actor;
 import io.nextval.server.state.value.Slots;
-import io.nextval.server.state.value.StateLimits;
 import io.nextval.sql.error.SqlException;
 import io.nextval.sql.error.SqlState;
 import io.nextval.sql.model.QualifiedName;
@@ -49,8 +47,7 @@ import java.util.Map;
  * Executes {@code SELECT number_for('s', 'key')}. Thread-safe; never blocks.
  *
  * <p>To a driver this is a query that it may repeat freely, because the idempotency key guarantees
- * one number. An older driver tries the nodes in turn until it reaches the leader; a newer one
- * routes by the slot in the plan.
+ * one number. The driver routes it by the slot in the plan.
  */
 public final class NumberForStatement {
 
@@ -189,7 +186,7 @@ public final class NumberForStatement {
                             schema,
                             name.name(),
                             IdempotencyKeys.text(number.key(), request.parameters(), arguments),
-                            isFull());
+                            false);
             return new Outcome.Shown(
                     new Outcome.Proposed(group, command, AnswerMessages.of(name, request.schema())),
                     KeyColumn.of(select, arguments)::on);
@@ -213,7 +210,7 @@ public final class NumberForStatement {
                             request.schema(),
                             request.name(),
                             request.key(),
-                            isFull());
+                            false);
             return new Outcome.Shown(
                     new Outcome.Proposed(request.group(), command, AnswerMessages.NONE),
                     replies ->
@@ -230,15 +227,6 @@ public final class NumberForStatement {
         } catch (SqlException e) {
             return new Outcome.Answered(FailureFrames.of(e));
         }
-    }
-
-    /** Whether this node's heap is full. Always false once the cluster has a memory budget. */
-    private boolean isFull() {
-        long keys = 0;
-        for (GroupReplica replica : view.replicas()) {
-            keys += replica.state().memory().budget().isSet() ? 0 : replica.state().keyCount();
-        }
-        return keys >= StateLimits.KEYS_PER_GROUP_MAX || view.fullWithoutBudget();
     }
 
     private static Map<Integer, String> texts(

@@ -103,10 +103,8 @@ public final class SelectPlanner {
         return program(List.of(), columns, rows(select, names).with(computed.inputs()));
     }
 
-    /**
-     * Returns whether each column is one value with at most one cast, as every client can run it.
-     */
-    public static boolean isPlain(Select select) {
+    /** Returns whether each column is one value with at most one cast. */
+    private static boolean isPlain(Select select) {
         return select.subquery().isEmpty()
                 && select.items().stream().allMatch(item -> isPlain(item.expression()));
     }
@@ -217,7 +215,7 @@ public final class SelectPlanner {
         return new ProgramColumn(item.label(), cast.typeName(), source(uncast(cast)));
     }
 
-    public static SqlException castOfCast() {
+    private static SqlException castOfCast() {
         return new SqlException(
                 SqlState.FEATURE_NOT_SUPPORTED,
                 "a cast of a cast is not supported",

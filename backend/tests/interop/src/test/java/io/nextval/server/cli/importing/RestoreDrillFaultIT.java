@@ -78,7 +78,7 @@ final class RestoreDrillFaultIT {
                                             "reconcile",
                                             url,
                                             "--sequence=invoices",
-                                            "--from",
+                                            "--documents",
                                             pairs.toString(),
                                             "--key-column=order_id")
                                     .out())

@@ -217,7 +217,7 @@ final class AuditIT {
                                         "reconcile",
                                         URL,
                                         "--sequence=back",
-                                        "--from",
+                                        "--documents",
                                         file("key,number,state\nc,3,void\n"))
                                 .err())
                 .contains("add --state-column");
@@ -227,7 +227,7 @@ final class AuditIT {
                             "reconcile",
                             URL,
                             "--sequence=back",
-                            "--from",
+                            "--documents",
                             rows,
                             "--state-column=status",
                             "--reason-column=why")

@@ -162,7 +162,7 @@ final class AuditVerdictIT {
         String documents = "--documents=" + name + "=" + rows;
         String target = URL + "-" + format;
         try (Connection restored = DriverManager.getConnection(target)) {
-            Run.of("restore", target, "--from", dump, documents, "--margin=*=1000").done();
+            Run.of("restore", target, "--dump", dump, documents, "--margin=*=1000").done();
 
             assertThat(Run.of("audit", target, documents, "--format=" + format).done().out())
                     .contains(

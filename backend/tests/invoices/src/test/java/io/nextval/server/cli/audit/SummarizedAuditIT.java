@@ -49,7 +49,6 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -126,7 +125,7 @@ final class SummarizedAuditIT {
         run("SELECT advance('back', 6, 'lost', on_date => '2026-03-02')");
         for (String rows :
                 List.of(HEADER + row(3) + row(4), "code,key,item\n26-5,k5,Glue\n26-6,k6,Glue\n")) {
-            Run.of("reconcile", URL, "--sequence=back", "--from", file(rows)).done();
+            Run.of("reconcile", URL, "--sequence=back", "--documents", file(rows)).done();
         }
         run("ALTER SEQUENCE back SUMMARIZE AFTER '1 second'");
     }
@@ -481,25 +480,6 @@ final class SummarizedAuditIT {
         assertThat(report)
                 .contains("discrepancies: 0;", "undecided: 1.", "run it again")
                 .doesNotContain(AGREE);
-    }
-
-    @Test
-    void readsANodeWithoutTheColumnsOfSummaries() throws Exception {
-        List<String> answered = new ArrayList<>();
-        String report =
-                auditThrough(
-                        "whole",
-                        rows(1, 60),
-                        sql -> {
-                            if (sql.contains("first_date")) {
-                                run(
-                                        sql.substring(0, sql.indexOf(" WHERE"))
-                                                .replace("first_date", "no_such_column"));
-                            }
-                            answered.add(sql);
-                        });
-        assertThat(report).contains("59 settled, 1 void. " + AGREE);
-        assertThat(answered).noneMatch(sql -> sql.contains("last_number >="));
     }
 
     private interface BeforeQuery {

@@ -134,7 +134,7 @@ final class ConflictsIT {
                                 .err())
                 .contains("damaged");
         piped(whole, "import", "--to", here, "--from").done();
-        piped("C,3\n", "reconcile", here, "--sequence", "s", "--from").done();
+        piped("C,3\n", "reconcile", here, "--sequence", "s", "--documents").done();
         piped(
                         "CREATE SEQUENCE t START 7;\n",
                         "import",
@@ -166,7 +166,7 @@ final class ConflictsIT {
 
     private Run reconcile(String csv) throws IOException {
         Path file = Files.writeString(directory.resolve("pairs.csv"), csv);
-        return Run.of("reconcile", here, "--sequence", "s", "--from", file.toString());
+        return Run.of("reconcile", here, "--sequence", "s", "--documents", file.toString());
     }
 
     @ParameterizedTest

@@ -431,7 +431,7 @@ final class CounterBackupIT {
                                         HERE,
                                         "--sequence",
                                         name,
-                                        "--from",
+                                        "--documents",
                                         file.toString()),
                                 Stream.of(more))
                         .toArray(String[]::new));

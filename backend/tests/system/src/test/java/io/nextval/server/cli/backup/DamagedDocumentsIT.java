@@ -197,11 +197,11 @@ final class DamagedDocumentsIT {
                         List.of(
                                 "restore",
                                 TARGET,
-                                "--from",
+                                "--dump",
                                 path("dump.sql"),
                                 "--documents=s=" + path("s.csv")));
         command.addAll(options);
-        command.addAll(acceptMissing ? List.of("--partial-documents") : List.of());
+        command.addAll(acceptMissing ? List.of("--accept=missing") : List.of());
         Run run = Run.of(command.toArray(String[]::new));
         if (run.exitCode() != 0) {
             assertThat(run.err()).containsAnyOf("nothing was written", "Nothing was changed");

@@ -83,7 +83,7 @@ final class ExportedDocumentsIT {
     }
 
     private Run restore(String rows, String options) throws IOException {
-        return run("restore --from DUMP --documents s=FILE" + options, rows);
+        return run("restore --dump DUMP --documents s=FILE" + options, rows);
     }
 
     private Run audit(String rows, String options) throws IOException {
@@ -111,8 +111,8 @@ final class ExportedDocumentsIT {
                 "\"1\" is new, and looks like \"001\"",
                 "\"001\" has issued numbers up to 1, but has no documents",
                 "Likely cause");
-        assertRefused(restore(rows, " --partial-documents"), "--accept public.s=similar");
-        assertThat(restore(rows, " --partial-documents --accept public.s=similar").done().out())
+        assertRefused(restore(rows, " --accept missing"), "--accept public.s=similar");
+        assertThat(restore(rows, " --accept missing --accept public.s=similar").done().out())
                 .contains("accepted without evidence: similar (1), missing (1)");
     }
 
@@ -123,7 +123,7 @@ final class ExportedDocumentsIT {
 
         assertFails(
                 1,
-                run("reconcile --sequence s --from FILE", "series,number,key\n1,1,k\n"),
+                run("reconcile --sequence s --documents FILE", "series,number,key\n1,1,k\n"),
                 "looks like");
     }
 
@@ -351,7 +351,8 @@ final class ExportedDocumentsIT {
         createInvoices();
         String rows = "key,code,Status\nk2,R2026-2,Voided\n";
 
-        assertFails(2, run("reconcile --sequence s --from FILE", rows), "rows.csv:2", "--states");
+        assertFails(
+                2, run("reconcile --sequence s --documents FILE", rows), "rows.csv:2", "--states");
         assertFails(
                 2,
                 run(
@@ -426,7 +427,7 @@ final class ExportedDocumentsIT {
         create("WITH ACCOUNTS", "key => 'k'", "key => 'k [attempt 2]'");
         Sql.execute(URL, "SELECT void('s', 1, 'redated')");
 
-        run("reconcile --sequence s --from FILE", "k,2\n").done();
+        run("reconcile --sequence s --documents FILE", "k,2\n").done();
 
         assertThat(Sql.rows(URL, "SELECT state FROM nextval.numbers WHERE number = 2"))
                 .containsExactly("settled");

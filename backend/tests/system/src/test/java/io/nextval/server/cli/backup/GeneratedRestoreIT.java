@@ -202,7 +202,7 @@ final class GeneratedRestoreIT {
         String file = dump(marginOfDump).toString();
         try (LocalNode target = LocalNode.start(own)) {
             for (int i = 0; i < 2; i++) {
-                Run.of("restore", target.url(), "--from", file, "--margin=0").done();
+                Run.of("restore", target.url(), "--dump", file, "--margin=0").done();
                 assertRestored(target, true);
             }
             assertNextNumbers(target, name -> true);
@@ -253,7 +253,7 @@ final class GeneratedRestoreIT {
     @Test
     void restoresWithDocuments() throws Exception {
         try (LocalNode target = LocalNode.start(own)) {
-            runWithDocuments("restore", target.url(), "--from", dump(3).toString(), "--margin=0");
+            runWithDocuments("restore", target.url(), "--dump", dump(3).toString(), "--margin=0");
             assertSame(target, "* FROM nextval.numbers");
             assertNoKeyGetsAnotherNumber(target, false);
             assertNextNumbers(target, name -> true);

@@ -65,7 +65,7 @@ final class ScrambledFaultIT {
         Run.of("dump", cluster.url(), "-o", dump.toString()).done();
         cluster.close();
         try (LocalNode target = LocalNode.start(clusters.newDirectory())) {
-            Run.of("restore", target.url(), "--from", dump.toString(), "--margin=0").done();
+            Run.of("restore", target.url(), "--dump", dump.toString(), "--margin=0").done();
             draw(target.url(), "scrambled", 2 * TEXTS / TURNS, null);
             if (TEXTS == DOMAIN) {
                 assertThat(Sql.failure(target.url(), "SELECT nextcode('scrambled')").getSQLState())

@@ -90,7 +90,7 @@ final class SummarizedBackupIT {
             documents.append(i * step).append(",order ").append(i).append('\n');
         }
         Path csv = Files.writeString(directory.resolve("s.csv"), documents);
-        assertThat(Run.of("restore", TARGET, "--from", dump(), "--documents=s=" + csv).done().out())
+        assertThat(Run.of("restore", TARGET, "--dump", dump(), "--documents=s=" + csv).done().out())
                 .doesNotContain("without a document", "stay open");
         assertThat(Sql.next(TARGET, "s")).isEqualTo(32L * step);
     }
@@ -205,7 +205,7 @@ final class SummarizedBackupIT {
     private void load(String way) {
         switch (way) {
             case "sql" -> Run.of("sql", TARGET, "-q", "-f", dump()).done();
-            case "restore" -> Run.of("restore", TARGET, "--from", dump(), "--margin=*=1000").done();
+            case "restore" -> Run.of("restore", TARGET, "--dump", dump(), "--margin=*=1000").done();
             case "import" ->
                     Run.of("import", "--from", dump(), "--to", TARGET, "--margin=0").done();
             default -> Run.of("import", "--from", SOURCE, "--to", TARGET, "--margin=0").done();

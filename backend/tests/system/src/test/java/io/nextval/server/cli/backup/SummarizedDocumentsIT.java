@@ -147,7 +147,7 @@ final class SummarizedDocumentsIT {
         return Run.of(
                 "restore",
                 TARGET,
-                "--from",
+                "--dump",
                 directory.resolve("dump.sql").toString(),
                 "--documents=s=" + write(documents));
     }

@@ -197,7 +197,7 @@ final class UnfinishedLoadIT {
         Path pairs =
                 Files.writeString(
                         directory.resolve("pairs.csv"), "key,number,date\nk,1,2025-04-05\n");
-        Run.of("reconcile", old, "--sequence", "inv", "--from", pairs.toString()).done();
+        Run.of("reconcile", old, "--sequence", "inv", "--documents", pairs.toString()).done();
 
         Run.of("import", "--from", dump(), "--to", here).done();
 

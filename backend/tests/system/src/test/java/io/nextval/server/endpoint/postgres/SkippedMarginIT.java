@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.nextval.server.cli.Launcher;
 import io.nextval.server.cli.terminal.Streams;
 import io.nextval.server.config.SecurityConfig;
-import io.nextval.testkit.Distribution;
 import io.nextval.testkit.NodeAddress;
 import io.nextval.testkit.Sql;
 import io.nextval.testkit.WireClient;
@@ -17,7 +16,6 @@ import io.nextval.wire.NextByName;
 import io.nextval.wire.Notice;
 import io.nextval.wire.Register;
 import io.nextval.wire.Registered;
-import io.nextval.wire.Result;
 import io.nextval.wire.SetValue;
 import io.nextval.wire.Ticket;
 import io.nextval.wire.Welcome;
@@ -54,7 +52,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CyclicBarrier;
@@ -222,46 +219,26 @@ final class SkippedMarginIT {
     }
 
     @Test
-    void aRetryGetsTheWarningAgainUnlessItsProtocolVersionHasNone() throws IOException {
-        try (WireClient current = wire(6);
-                WireClient older = wire(5)) {
+    void aRetryGetsTheWarningAgain() throws IOException {
+        try (WireClient current = wire()) {
             Frame draw = new NextByName(GROUP, ticket(current), "public", "w", 3, true);
             Granted granted = (Granted) current.request(draw);
 
             assertThat(granted.notices()).extracting(Notice::sqlState).containsExactly(SKIPPED);
             assertThat(current.request(draw)).isEqualTo(granted);
-            assertThat(older.request(draw))
-                    .isEqualTo(new Granted(granted.sequenceId(), 1001, 3, 1, null));
         }
     }
 
     @Test
-    void theWarningOfSetvalComesWithTheIdSinceVersion6() throws IOException, SQLException {
+    void theWarningOfSetvalComesWithTheId() throws IOException, SQLException {
         sql("CREATE SEQUENCE keyed");
         sql("SELECT number_for('keyed', 'key')");
-        try (WireClient six = wire(6);
-                WireClient five = wire(5);
-                WireClient four = wire(4)) {
-            Frame set = new SetValue(GROUP, ticket(six), "public", "keyed", 1, false);
-            Granted granted = (Granted) six.request(set);
+        try (WireClient client = wire()) {
+            Frame set = new SetValue(GROUP, ticket(client), "public", "keyed", 1, false);
+            Granted granted = (Granted) client.request(set);
 
             assertThat(granted.notices()).hasSize(1);
-            assertThat(((Result) five.request(set)).notices()).isEqualTo(granted.notices());
-            assertThat(four.request(set))
-                    .isEqualTo(new Granted(granted.sequenceId(), 1, 1, 0, null));
-        }
-    }
-
-    @Test
-    void releasedDriversGetTheNumberWithoutAWarning() throws SQLException {
-        for (Distribution release : Distribution.releases()) {
-            recreate();
-            try (Connection connection =
-                            release.driver().connect(node.nativeUrl(), new Properties());
-                    Statement statement = connection.createStatement()) {
-                assertThat(first(statement.executeQuery(DRAW))).isEqualTo(1001);
-                assertThat(states(statement)).isEmpty();
-            }
+            assertThat(granted.sequenceId()).isPositive();
         }
     }
 
@@ -276,13 +253,12 @@ final class SkippedMarginIT {
                 : node.connect("nextval", "", "?preferQueryMode=" + client);
     }
 
-    private WireClient wire(int version) throws IOException {
+    private WireClient wire() throws IOException {
         int port = URI.create(node.nativeUrl().substring("jdbc:".length())).getPort();
         WireClient client =
                 WireClient.raw(
                         new NodeAddress("n1", directory, port, 0, 0), Duration.ofSeconds(30));
-        Welcome welcome = (Welcome) client.request(new Hello(1, version, "test", Map.of()));
-        assertThat(welcome.version()).isEqualTo(version);
+        assertThat(client.request(new Hello(7, 7, "test", Map.of()))).isInstanceOf(Welcome.class);
         return client;
     }
 

@@ -3,16 +3,12 @@ package io.nextval.server.execution;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.testkit.WireClient;
-import io.nextval.wire.Compile;
 import io.nextval.wire.Execute;
 import io.nextval.wire.Failure;
 import io.nextval.wire.Frame;
-import io.nextval.wire.Goodbye;
 import io.nextval.wire.Granted;
 import io.nextval.wire.Next;
 import io.nextval.wire.NextByName;
-import io.nextval.wire.Plan;
-import io.nextval.wire.Prepare;
 import io.nextval.wire.Register;
 import io.nextval.wire.Registered;
 import io.nextval.wire.Reserve;
@@ -20,7 +16,6 @@ import io.nextval.wire.Reserved;
 import io.nextval.wire.Result;
 import io.nextval.wire.Retry;
 import io.nextval.wire.Ticket;
-import io.nextval.wire.program.PlanKind;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -38,10 +33,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
-/** Raw protocol clients: version 1, and requests that the protocol allows besides the driver's. */
+/** Raw protocol clients: requests that the protocol allows besides the driver's. */
 @Timeout(120)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class ForeignVersionsIT {
+class RawClientIT {
     private static final int CATALOG = 0;
     private static final int SEQUENCES = 1;
 
@@ -73,74 +68,8 @@ class ForeignVersionsIT {
     }
 
     @Test
-    void servesAClientOfVersion1() throws IOException {
-        try (WireClient client = node.wire(1)) {
-            long registration = register(client, SEQUENCES);
-            String create = "CREATE SEQUENCE of_version_1 START 5";
-            assertThat(client.request(new Prepare("public", create)))
-                    .isInstanceOfSatisfying(
-                            Plan.class, p -> assertThat(p.kind()).isEqualTo(PlanKind.COMMAND));
-            assertThat(command(client, SEQUENCES, new Ticket(registration, 1, 1), create))
-                    .isInstanceOf(Result.class);
-            assertThat(client.request(new Prepare("public", "SELECT nextval('of_version_1')")))
-                    .isInstanceOfSatisfying(
-                            Plan.class,
-                            p -> {
-                                assertThat(p.kind()).isEqualTo(PlanKind.SEQUENCE);
-                                assertThat(p.sequences().get(0).name()).isEqualTo("of_version_1");
-                            });
-            Ticket second = new Ticket(registration, 2, 2);
-            assertThat(
-                            client.request(
-                                    new NextByName(
-                                            SEQUENCES, second, "public", "of_version_1", 1, true)))
-                    .isInstanceOfSatisfying(Granted.class, g -> assertThat(g.first()).isEqualTo(5));
-        }
-    }
-
-    @Test
-    void runsConstantQueriesForAClientOfVersion1() throws IOException {
-        try (WireClient client = node.wire(1)) {
-            assertThat(client.request(new Prepare("public", "SELECT 1, now()")))
-                    .isInstanceOfSatisfying(
-                            Plan.class, p -> assertThat(p.kind()).isEqualTo(PlanKind.QUERY));
-            assertThat(query(client, "SELECT 1, now()"))
-                    .isInstanceOfSatisfying(
-                            Result.class,
-                            r -> {
-                                assertThat(r.rows()).hasSize(1);
-                                assertThat(r.rows().get(0).get(0)).isEqualTo(1L);
-                                assertThat(r.rows().get(0).get(1)).isInstanceOf(String.class);
-                            });
-        }
-    }
-
-    @Test
-    void asksAClientOfVersion1ForANewerDriverWhereItNeedsOne() throws IOException {
-        try (WireClient client = node.wire(1)) {
-            for (String sql : List.of("BEGIN", "SELECT currval('a')", "DROP SEQUENCE a, b")) {
-                assertThat(client.request(new Prepare("public", sql)))
-                        .isInstanceOfSatisfying(
-                                Failure.class,
-                                f -> {
-                                    assertThat(f.sqlState()).isEqualTo("0AX00");
-                                    assertThat(f.message()).endsWith("needs a newer driver");
-                                });
-            }
-        }
-    }
-
-    @Test
-    void endsAConnectionOfVersion1ThatSendsAFrameOfVersion2() throws IOException {
-        try (WireClient client = node.wire(1)) {
-            assertThat(client.request(new Compile("public", "SELECT 1", List.of())))
-                    .isInstanceOf(Goodbye.class);
-        }
-    }
-
-    @Test
     void answersTheSameTicketWithTheSameTask() throws IOException {
-        try (WireClient client = node.wire(2)) {
+        try (WireClient client = node.wire()) {
             long registration = register(client, SEQUENCES);
             long ofCatalog = register(client, CATALOG);
             command(client, SEQUENCES, new Ticket(registration, 1, 1), "CREATE SEQUENCE task_a");
@@ -160,7 +89,7 @@ class ForeignVersionsIT {
     @Test
     void givesOutNoMoreValuesInOneRequestThanTheLimit() throws IOException {
         long most = 1_000_000_000;
-        try (WireClient boss = node.wire(2)) {
+        try (WireClient boss = node.wire()) {
             long registration = register(boss, SEQUENCES);
             command(boss, SEQUENCES, new Ticket(registration, 1, 1), "CREATE SEQUENCE drained");
             assertThat(boss.request(drained(new Ticket(registration, 2, 2), most + 1)))
@@ -172,7 +101,7 @@ class ForeignVersionsIT {
             assertThat(command(boss, SEQUENCES, new Ticket(registration, 3, 3), grant))
                     .isInstanceOf(Result.class);
         }
-        try (WireClient client = node.wire(2)) {
+        try (WireClient client = node.wire()) {
             long registration = register(client, SEQUENCES);
             for (long count : new long[] {most + 1, Long.MAX_VALUE}) {
                 Ticket ticket = new Ticket(registration, 2, 2);
@@ -195,7 +124,7 @@ class ForeignVersionsIT {
 
     @Test
     void reservesNoMoreValuesInOneRequestThanTheLimit() throws IOException {
-        try (WireClient client = node.wire(3)) {
+        try (WireClient client = node.wire()) {
             long registration = register(client, SEQUENCES);
             String create = "CREATE SEQUENCE hoarded CACHE 100";
             command(client, SEQUENCES, new Ticket(registration, 1, 1), create);
@@ -209,7 +138,7 @@ class ForeignVersionsIT {
 
     @Test
     void runsNoCommandWithoutATicket() throws IOException {
-        try (WireClient client = node.wire(2)) {
+        try (WireClient client = node.wire()) {
             assertThat(query(client, "CREATE SEQUENCE without_ticket"))
                     .isInstanceOfSatisfying(
                             Failure.class, f -> assertThat(f.sqlState()).isEqualTo("08P01"));
@@ -218,7 +147,7 @@ class ForeignVersionsIT {
 
     @Test
     void runsNoChangeOfTheSessionAsText() throws IOException {
-        try (WireClient client = node.wire(2)) {
+        try (WireClient client = node.wire()) {
             for (String sql : List.of("BEGIN", "SET search_path = a")) {
                 assertThat(query(client, sql))
                         .isInstanceOfSatisfying(
@@ -229,7 +158,7 @@ class ForeignVersionsIT {
 
     @Test
     void onlyChecksTheSequencesOfASelectThatIsSentAsText() throws IOException, SQLException {
-        try (WireClient client = node.wire(2);
+        try (WireClient client = node.wire();
                 Connection connection = node.connect("checks");
                 var statement = connection.createStatement()) {
             statement.execute("CREATE SEQUENCE checked");
@@ -260,7 +189,7 @@ class ForeignVersionsIT {
 
     @Test
     void answersEveryQueryOfAFlood() throws IOException {
-        try (WireClient client = node.wire(2)) {
+        try (WireClient client = node.wire()) {
             List<Integer> requests = new ArrayList<>();
             for (int i = 0; i < 300; i++) {
                 requests.add(
