@@ -8,7 +8,6 @@ import static java.util.Objects.requireNonNull;
 
 import io.nextval.authority.TestAuthority;
 import io.nextval.authority.TestAuthority.Issued;
-import io.nextval.server.cli.backup.StoppedRelease;
 import io.nextval.server.fixtures.Prometheus;
 import io.nextval.server.fixtures.Prometheus.Alert;
 import io.nextval.server.manual.OperatingPage;
@@ -16,6 +15,7 @@ import io.nextval.testkit.Clusters;
 import io.nextval.testkit.FaultyMachine;
 import io.nextval.testkit.NodeAddress;
 import io.nextval.testkit.NodeProcess;
+import io.nextval.testkit.ReleasedData;
 import io.nextval.testkit.SmallDisk;
 import io.nextval.testkit.SourceTree;
 import io.nextval.testkit.Sql;
@@ -222,7 +222,8 @@ class AlertsFaultIT {
     void aDamagedSequenceFiresItsAlert() throws Exception {
         Path programs = programs();
         TestCluster cluster = clusters.prepare(1);
-        StoppedRelease.unpack(requireNonNull(cluster.nodes().get(0).address().data().getParent()));
+        Path parent = requireNonNull(cluster.nodes().get(0).address().data().getParent());
+        new ReleasedData("0.2.0").unpack("stopped.tar.gz", parent);
         cluster.restartAll();
         try (Prometheus prometheus = watch(programs, cluster)) {
             await().atMost(LIMIT)

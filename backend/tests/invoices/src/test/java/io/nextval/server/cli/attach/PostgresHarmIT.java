@@ -9,7 +9,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.nextval.server.cli.number.PgBouncer;
-import io.nextval.testkit.SourceTree;
+import io.nextval.testkit.ReleasedData;
 import io.nextval.testkit.Sql;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 
@@ -18,7 +18,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -314,11 +313,6 @@ final class PostgresHarmIT extends AttachFixture {
         assertThat(site.attempt("attach", options).text()).contains("valid for every row");
     }
 
-    private static Path released(String name) {
-        return SourceTree.ROOT.resolve(
-                "backend/tests/invoices/src/test/resources/released/" + name);
-    }
-
     @Test
     void triggersOfAnEarlierReleaseCountOnlyForTheirOwnDescription() throws Exception {
         Site site = site("earlier", "code varchar(40), kind text, issued date, ten text");
@@ -390,34 +384,19 @@ final class PostgresHarmIT extends AttachFixture {
         return site.run(exitCode, "attach", site.option(), "--apply");
     }
 
-    /** The commits are those of 0.6.0 and 0.7.0. */
     @ParameterizedTest
-    @ValueSource(strings = {"e0babcdf", "a8b38a0b"})
-    void aTableOfAnEarlierReleaseIsStillNumbered(String commit) throws Exception {
+    @ValueSource(strings = {"0.6.0", "0.7.0"})
+    void aTableOfAnEarlierReleaseIsStillNumbered(String version) throws Exception {
         String psql = System.getProperty("nextval.psql");
         assumeTrue(psql != null, "no psql in -Dnextval.psql");
-        Site site = empty("released_" + commit);
-        Process load =
-                new ProcessBuilder(
-                                "sh",
-                                "-c",
-                                "gzip -dc \"$1\" | \"$0\" -Xq -vON_ERROR_STOP=1 -h127.0.0.1 -p$2 -Upostgres $3",
-                                psql,
-                                released(commit + "-invoice-table.sql.gz").toString(),
-                                Integer.toString(postgres.getPort()),
-                                site.name())
-                        .redirectErrorStream(true)
-                        .start();
-        String loaded = new String(load.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(load.waitFor()).as(loaded).isZero();
+        ReleasedData release = new ReleasedData(version);
+        Site site = empty("released_" + version.replace('.', '_'));
         Files.writeString(
-                site.file(),
-                Files.readString(released(commit + "-invoice.table"))
-                        .replaceFirst("\\d+/postgres", postgres.getPort() + "/" + site.name()));
+                site.file(), release.loadInvoiceTable(psql, postgres.getPort(), site.name()));
         Sql.execute(
                 site.cluster(),
                 "ALTER SEQUENCE IF EXISTS invoices NO PROTECTED; DROP SEQUENCE IF EXISTS invoices");
-        site.run(0, "restore", "--dump=" + released(commit + "-dump.sql.gz"), site.option());
+        site.run(0, "restore", "--dump=" + release.dump(), site.option());
         assertThat(site.run(0, "attach", site.option())).doesNotContain("WARNING");
         site.execute(
                 "UPDATE invoice SET finalized_at = '2026-03-03 09:00Z' WHERE finalized_at IS NULL");
@@ -425,7 +404,7 @@ final class PostgresHarmIT extends AttachFixture {
         assertThat(site.codes()).contains("INV-2026-101");
         site.audit(0);
 
-        String user = "app_" + commit;
+        String user = "app_" + site.name();
         site.execute(
                 "CREATE USER " + user,
                 "GRANT SELECT, UPDATE ON invoice TO " + user,

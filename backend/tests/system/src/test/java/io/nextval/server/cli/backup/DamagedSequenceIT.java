@@ -14,6 +14,7 @@ import io.nextval.server.state.model.History;
 import io.nextval.server.state.model.ModelCluster;
 import io.nextval.sql.model.Days;
 import io.nextval.sql.model.SequenceOptions;
+import io.nextval.testkit.ReleasedData;
 import io.nextval.testkit.Sql;
 
 import org.junit.jupiter.api.Tag;
@@ -41,8 +42,9 @@ final class DamagedSequenceIT {
     @TempDir private Path directory = Path.of("");
 
     @Test
-    void theNodeThatTheLastReleaseCannotStartOpensWithEverything() throws Exception {
-        Path data = StoppedRelease.unpack(directory);
+    void theNodeThatItsOwnReleaseCannotStartOpensWithEverything() throws Exception {
+        // The sequence s_1 has issued 1 and 11 in the series x, and that counter is at 5.
+        Path data = new ReleasedData("0.2.0").unpack("stopped.tar.gz", directory).resolve("n1");
         try (LocalNode node = LocalNode.start(data)) {
             await().ignoreExceptions()
                     .untilAsserted(
