@@ -111,10 +111,6 @@ public final class SqlTable implements DocumentTable {
         return database;
     }
 
-    public NumberingMarker marker() {
-        return marker;
-    }
-
     public RowQueries queries() {
         return queries;
     }

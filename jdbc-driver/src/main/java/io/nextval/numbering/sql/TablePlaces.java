@@ -110,14 +110,14 @@ public final class TablePlaces {
     }
 
     /** Without credentials and options, which may differ between instances. */
-    public static String address(Connection connection) throws SQLException {
+    private static String address(Connection connection) throws SQLException {
         return String.valueOf(connection.getMetaData().getURL())
                 .replaceFirst("[?;].*", "")
                 .replaceFirst(".*@", "");
     }
 
     /** The first row; empty if there is none, or if the server lacks a function or refuses it. */
-    public List<String> query(String sql, String... values) throws SQLException {
+    private List<String> query(String sql, String... values) throws SQLException {
         Database.Clauses unused = database.clauses(); // its errors are about the table
         try {
             return database.onPrimary(connection -> firstRow(connection, sql, values));

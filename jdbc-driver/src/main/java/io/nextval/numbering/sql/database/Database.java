@@ -14,8 +14,6 @@ import java.sql.SQLNonTransientConnectionException;
 import java.sql.SQLRecoverableException;
 import java.sql.SQLSyntaxErrorException;
 import java.sql.SQLTransientConnectionException;
-import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -61,9 +59,8 @@ public final class Database {
      * The parts of a query that differ between databases.
      *
      * @param skipping leaves out the rows that others have locked, if the database can
-     * @param limit a format for the clause that limits a result; empty if there is none
      */
-    public record Clauses(Lock skipping, Lock waiting, String limit) {}
+    public record Clauses(Lock skipping, Lock waiting) {}
 
     public Database(Connections connections, TableDescription table) {
         this.connections = connections;
@@ -210,7 +207,7 @@ public final class Database {
                     accepts(locking("1", wanted.skipping, "1 = 0"))
                             ? wanted.skipping
                             : wanted.waiting;
-            known = new Clauses(skipping, wanted.waiting, limit());
+            known = new Clauses(skipping, wanted.waiting);
             clauses = known;
         }
         return known;
@@ -222,29 +219,12 @@ public final class Database {
             case "Microsoft SQL Server" ->
                     new Clauses(
                             new Lock(" WITH (UPDLOCK, ROWLOCK, READPAST)", ""),
-                            new Lock(" WITH (UPDLOCK, ROWLOCK)", ""),
-                            "");
-            case "SQLite" -> new Clauses(Lock.NONE, Lock.NONE, "");
+                            new Lock(" WITH (UPDLOCK, ROWLOCK)", ""));
+            case "SQLite" -> new Clauses(Lock.NONE, Lock.NONE);
             default ->
                     new Clauses(
-                            new Lock("", " FOR UPDATE SKIP LOCKED"),
-                            new Lock("", " FOR UPDATE"),
-                            "");
+                            new Lock("", " FOR UPDATE SKIP LOCKED"), new Lock("", " FOR UPDATE"));
         };
-    }
-
-    private String limit() throws SQLException {
-        for (String limit : List.of(" LIMIT %d", " OFFSET 0 ROWS FETCH FIRST %d ROWS ONLY")) {
-            if (accepts(
-                    "SELECT 1 FROM "
-                            + table.table()
-                            + " WHERE 1 = 0 ORDER BY "
-                            + table.id().sql()
-                            + String.format(Locale.ROOT, limit, 1))) {
-                return limit;
-            }
-        }
-        return "";
     }
 
     /**

@@ -6,12 +6,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
 
+import io.nextval.hibernate.NextvalDocuments;
+import io.nextval.hibernate.NextvalSequence;
 import io.nextval.jdbc.DocumentNumberer;
 import io.nextval.mariadb.MariaDb;
+
+import jakarta.persistence.Entity;
+import jakarta.persistence.Id;
 
 import org.hibernate.JDBCException;
 import org.hibernate.MappingException;
 import org.hibernate.SessionFactory;
+import org.hibernate.cfg.Configuration;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -21,6 +28,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.sql.Connection;
@@ -105,6 +113,36 @@ final class HibernateMariaDbIT {
             assertThat(Sql.numbers(url, "SELECT NEXT VALUE FOR used")).containsExactly(11L);
         } finally {
             Sql.execute(MARIADB.url(), "DROP SEQUENCE used");
+        }
+    }
+
+    @Entity(name = "Voucher")
+    static class Voucher {
+        @Id long id;
+
+        @NextvalSequence(value = "vouchers", afterCommit = true)
+        @Nullable Long code;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, create", "false, update", "true, create-drop", "true, update"})
+    void aGeneratedTableIsNumberedWithoutAnySetUp(boolean inH2, String action) throws SQLException {
+        Sql.execute(MARIADB.url(), "DROP TABLE IF EXISTS Voucher");
+        Sql.execute(NEXTVAL, "DROP SEQUENCE IF EXISTS vouchers");
+        try (SessionFactory factory =
+                new Configuration()
+                        .addAnnotatedClass(Voucher.class)
+                        .setProperty(
+                                "hibernate.connection.url",
+                                inH2 ? "jdbc:h2:mem:" + action : MARIADB.url())
+                        .setProperty("hibernate.hbm2ddl.auto", action)
+                        .setProperty("nextval.url", NEXTVAL)
+                        .buildSessionFactory()) {
+            Voucher voucher = new Voucher();
+            factory.inTransaction(session -> session.persist(voucher));
+
+            assertThat(NextvalDocuments.await(factory, voucher, Duration.ofSeconds(60))).isTrue();
+            assertThat(voucher.code).isOne();
         }
     }
 

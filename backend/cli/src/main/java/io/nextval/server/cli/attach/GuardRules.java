@@ -18,8 +18,8 @@ import java.util.stream.Collectors;
  * What the guard does with an UPDATE, as conditions on the rows OLD and NEW. Each {@link Dialect}
  * puts them into triggers. Immutable.
  *
- * <p>It never fills the key of a row that stays in the sequence. During a switch, such a row may
- * have a number under an inferred key, and would draw a second one with a key of its own.
+ * <p>It never fills the key of a row that stays in the sequence. Such a row may have drawn a number
+ * under an inferred key, and would draw a second one with a key of its own.
  *
  * @param fillsKeys whether a row without a key gets one when it enters {@code where}
  */

@@ -216,9 +216,9 @@ final class KeyedDocumentsIT extends InvoiceDrill {
         db("INSERT INTO invoice (id) VALUES (2)");
         drill.number();
         drill.dump();
-        describe("invoice", KEYED);
         db("INSERT INTO invoice (id) VALUES (3)");
         drill.number();
+        describe("invoice", KEYED);
         insert(4);
         drill.number();
         assertThat(drill.audit(0)).contains("No gaps: 4 settled. " + AGREE);

@@ -60,14 +60,7 @@ final class ReleasedKeylessTableIT {
                             .copyIn("COPY invoice FROM stdin", new StringReader(parts[1]));
             shop.execute(parts[2]);
         }
-        Shop.Outcome loaded =
-                Shop.launch(
-                        List.of(
-                                "sql",
-                                servers.cluster(),
-                                "-f",
-                                FIXTURES.resolve("dump.sql.gz").toString()));
-        assertThat(loaded.code()).as(loaded.text()).isZero();
+        run(0, "restore", "--dump=" + FIXTURES.resolve("dump.sql.gz"));
         name =
                 Sql.rows(servers.cluster(), "SELECT key FROM nextval.numbers WHERE number = 1050")
                         .get(0)
@@ -98,8 +91,7 @@ final class ReleasedKeylessTableIT {
     @Test
     void aRowThatMayHaveHadANumberGetsNoKey() throws Exception {
         shop.execute("UPDATE invoice SET code = NULL WHERE id IN (7, 2099)");
-        shop.execute(
-                "INSERT INTO invoice SELECT id, 'beta', 'issued', '2026-06-03' FROM generate_series(2102, 2102) id");
+        shop.execute("INSERT INTO invoice VALUES (2102, 'beta', 'issued', '2026-06-03')");
 
         assertThat(addKey(1))
                 .contains(
