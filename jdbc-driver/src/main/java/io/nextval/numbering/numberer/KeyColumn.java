@@ -326,9 +326,11 @@ final class KeyColumn {
                                     .filter(row -> findings.isOn(account, row))
                                     .findFirst()
                                     .orElse(null);
-                    if (has != null) {
+                    // A numbered row that is not final belongs to another entity or description of
+                    // the table, whose listener must hear of it.
+                    if (has != null && has.isFinal()) {
                         findings.stored(account, has);
-                    } else if (!own.isEmpty()) {
+                    } else if (has == null && !own.isEmpty()) {
                         findings.unstored(account, own.get(0));
                     }
                 });

@@ -85,7 +85,7 @@ final class AnnouncementReport {
                     lines,
                     Kind.ACTION,
                     awaited,
-                    "Check that the export is current. It has no document for %,d of the open numbers. If a row still waits for such a number, the numbering stores it at its start.");
+                    "Check that the export is current. It has no document for %,d of the open numbers. The numbering stores such a number if its row still waits for it.");
         } else {
             addCount(
                     lines,
