@@ -233,7 +233,9 @@ final class EachDatabaseIT {
 
     /** Neither the order of the ids nor the restart of the application may matter. */
     @ParameterizedTest
-    @EnumSource(mode = Mode.EXCLUDE, names = "SQLITE")
+    @EnumSource(
+            mode = Mode.EXCLUDE,
+            names = {"MYSQL", "SQLITE"}) // their keys follow from the ids
     void aTestThatEmptiesItsTableKeepsGettingNewNumbers(Engine engine) throws Exception {
         String url = create(engine);
         DocumentNumberer numberer = lab.start(lab.invoices(url));

@@ -60,6 +60,8 @@ final class Engines implements AfterAllCallback {
         return switch (engine) {
             case POSTGRESQL -> Lab.KEY;
             case H2 -> "nextval_key uuid INVISIBLE DEFAULT random_uuid()";
+            case MYSQL ->
+                    "nextval_key char(32) AS (right(concat(repeat('0', 32), hex(id)), 32)) INVISIBLE";
             case SQLITE -> "nextval_key text AS (substr(hex(zeroblob(16)) || hex(id), -32))";
             default -> "nextval_key char(36) DEFAULT (uuid()) INVISIBLE";
         };

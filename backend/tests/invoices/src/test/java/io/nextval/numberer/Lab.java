@@ -112,7 +112,7 @@ final class Lab implements BeforeEachCallback, AfterEachCallback {
                 .filter(
                         line ->
                                 !line.matches(
-                                        ".* has no (unique constraint|unique index|guard trigger).*"))
+                                        ".* has no (unique constraint|unique index|guard trigger|default).*"))
                 .toList();
     }
 

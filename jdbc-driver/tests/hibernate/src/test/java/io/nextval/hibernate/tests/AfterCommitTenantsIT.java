@@ -111,7 +111,9 @@ final class AfterCommitTenantsIT {
                 .isTrue();
         NextvalDocuments.addTenant(factory, "beta");
         Shop.awaitStates("settled", "settled");
-        assertThat(rows("TABLE acme.InSchema UNION ALL TABLE beta.InSchema"))
+        assertThat(
+                        rows(
+                                "SELECT id, number FROM acme.InSchema UNION ALL SELECT id, number FROM beta.InSchema"))
                 .containsExactly("0|1", "0|2");
         assertThat(shop.logged).noneMatch(line -> line.contains("another number"));
     }
