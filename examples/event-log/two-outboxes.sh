@@ -25,7 +25,7 @@ number-column = number
 END
 done
 set -- --table-file "$folder/orders.table" --table-file "$folder/payments.table"
-nextval attach "$url" "$@" --sequence-options "" --apply --strict-guard >&2
+nextval attach "$url" "$@" --sequence-options "" --apply >&2
 
 # In production, one `nextval number` runs all the time, without --once.
 event="INSERT INTO outbox (payload) VALUES"

@@ -81,7 +81,7 @@ final class AttachCommand implements Callable<Integer> {
             names = "--strict-guard",
             negatable = true,
             description =
-                    "Make the guard refuse every number that the numbering has not stored, or end that. The numbering needs release 0.7.0 or later. Default: leave the guard as it is.")
+                    "A strict guard lets only the numbering and corrections store a number. With --no-strict-guard, the application may store its own numbers too. Default: a new guard is strict, and an existing guard keeps its mode.")
     private @Nullable Boolean isStrict;
 
     @Option(

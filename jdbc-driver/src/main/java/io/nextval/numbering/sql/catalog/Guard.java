@@ -39,7 +39,7 @@ public record Guard(String sequence, String key, String number) {
     public enum Role {
         /** Sends the notifications of {@code --notify}. */
         NOTIFIER("nextval notifier of "),
-        /** Refuses the numbers that the numbering has not stored, for {@code --strict-guard}. */
+        /** Refuses the numbers that the numbering has not stored. */
         STRICT("nextval strict part of "),
         /** Stands in for the unique index of the numbers. */
         UNIQUE("nextval unique check of "),

@@ -77,6 +77,9 @@ final class Migration {
         boolean sharesKey = others.stream().anyMatch(guard -> guard.hasKey(target.keySql()));
         addColumn();
         changesScope = steps.addAll(triggers.guard()) && !triggers.keepScope();
+        if (triggers.has(Guard.Role.GUARD) && dialect instanceof SqliteDialect sqlite) {
+            steps.addAll(0, sqlite.restoreCorrections(target));
+        }
         steps.addAll(triggers.notifier(aim.notifies));
         addDefault(sharesKey);
         if (aim.getsKey != null) {

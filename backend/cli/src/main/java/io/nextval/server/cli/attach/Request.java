@@ -16,7 +16,7 @@ import java.util.List;
  * @param cluster opens further connections to the cluster
  * @param sequenceOptions clauses of CREATE SEQUENCE; null if there are none
  * @param switches the user's statement that no numbering of a release before 0.9.0 runs
- * @param isStrict whether the guard must refuse other numbers; null to leave that as it is
+ * @param isStrict whether the guard must refuse other numbers; null for the default
  * @param accepted the findings that do not stop the run
  * @param takesOverAgain whether the numbers that others have given since a takeover become old
  * @param patience how long a step may be blocked

@@ -205,6 +205,16 @@ final class SqliteDialect implements Dialect {
         return TRIGGER.formatted(quoted(name), event, target.alias(), mark, body.indent(2));
     }
 
+    /** A schema tool may drop the table of the corrections, and then every write fails. */
+    List<Step> restoreCorrections(TargetTable target) {
+        return target.session().accepts("SELECT 1 FROM " + CORRECTIONS)
+                ? List.of()
+                : List.of(
+                        new Step.Brief(
+                                "The guard reads this table at each write.",
+                                List.of(CREATE_CORRECTIONS)));
+    }
+
     /** Drops the table of the corrections, unless the guard of another table reads it. */
     List<String> dropCorrections(TargetTable target) throws SQLException {
         String others =

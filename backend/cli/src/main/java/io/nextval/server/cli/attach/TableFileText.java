@@ -21,7 +21,7 @@ final class TableFileText {
     /** Refuses a description that a table file or a report would change. */
     static void check(InvoiceTable table) {
         for (Map.Entry<TableKey, String> each :
-                values(table, table.database().passwordFile()).entrySet()) {
+                values(table, table.database().passwordFile(), true).entrySet()) {
             if (!PlainText.isPlain(each.getValue())) {
                 throw TargetTable.refusal(
                         table,
@@ -31,14 +31,15 @@ final class TableFileText {
         }
     }
 
-    static String of(InvoiceTable table, @Nullable Path passwordFile) {
+    static String of(InvoiceTable table, @Nullable Path passwordFile, boolean isStrict) {
         StringBuilder text = new StringBuilder();
-        values(table, passwordFile)
+        values(table, passwordFile, isStrict)
                 .forEach((key, value) -> text.append(key.key() + " = " + value + '\n'));
         return text.toString();
     }
 
-    private static Map<TableKey, String> values(InvoiceTable table, @Nullable Path passwordFile) {
+    private static Map<TableKey, String> values(
+            InvoiceTable table, @Nullable Path passwordFile, boolean isStrict) {
         JdbcColumns columns = table.columns();
         Map<TableKey, String> values = new EnumMap<>(TableKey.class);
         for (TableKey key : TableKey.values()) {
@@ -68,6 +69,7 @@ final class TableFileText {
                         case WHEN -> unless(TableDescription.ALL, columns.when());
                         case ORDER_BY -> columns.orderBy();
                         case TOUCH_COLUMN -> columns.touch();
+                        case STRICT_GUARD -> Boolean.toString(isStrict);
                     };
             if (value != null) {
                 values.put(key, value);

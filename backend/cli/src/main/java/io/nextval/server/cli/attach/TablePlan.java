@@ -77,7 +77,7 @@ final class TablePlan {
         wasStrict =
                 new OwnTriggers(target, new NameAllocator(target), isInferred)
                         .has(Guard.Role.STRICT);
-        isStrict = Objects.requireNonNullElse(request.isStrict(), wasStrict);
+        isStrict = Objects.requireNonNullElse(request.isStrict(), isStrictByDefault());
         isTakenOver =
                 !request.takesOverAgain()
                         && sequence.exists()
@@ -94,6 +94,18 @@ final class TablePlan {
                 beginsSwitch
                         ? KeySwitch.firstStep(target)
                         : Migration.of(target, aim(counts), request.accepted(), findings);
+    }
+
+    /**
+     * A guard keeps its mode once its table is attached. Until then, the guard may come from a
+     * migration file, which leaves the strict part to {@code --apply}.
+     */
+    private boolean isStrictByDefault() {
+        if (wasStrict || (target.guard() != null && target.takeover() != null)) {
+            return wasStrict;
+        }
+        boolean isInUse = target.guard() != null && (counts.hasDrawn || isInferred);
+        return Objects.requireNonNullElse(target.described().strictGuard(), !isInUse);
     }
 
     /** A table that was numbered before it had a record gets one only with the strict guard. */
@@ -311,9 +323,15 @@ final class TablePlan {
             findings.notes.add(
                     "PostgreSQL commits the transactions that notify one at a time, so the commits of due rows wait for each other. With a commit time of 5 ms, that allows fewer than 200 a second. It also refuses PREPARE TRANSACTION for them, so do not use --notify with two-phase commit. See docs/reference/attach.md#notifications");
         }
-        if (isStrict && !migration.strictGuard().isEmpty()) {
+        if (isStrict && !wasStrict && !beginsSwitch && request.isStrict() == null) {
             findings.notes.add(
-                    "the strict guard also refuses the numbering of releases before 0.7.0, so upgrade every instance of it first");
+                    "the guard becomes strict, and refuses the application's own numbers. If the application still gives them, add --no-strict-guard");
+        }
+        if (Objects.equals(target.described().strictGuard(), !isStrict)
+                && files.tableFile() == null) {
+            findings.notes.add(
+                    "write strict-guard = %s into the table file, or pass --write-table-file"
+                            .formatted(isStrict));
         }
         for (String sql : Arrays.asList(target.columns().series(), target.columns().date())) {
             if (sql != null && target.catalog().field(sql) == null) {
@@ -413,7 +431,7 @@ final class TablePlan {
     /** Prints the table file, and what comes next or undoes the run. */
     void finish(boolean hasApplied) throws IOException {
         InvoiceTable table = target.described().withKey(target.keySql());
-        String text = TableFileText.of(table, files.passwordFile());
+        String text = TableFileText.of(table, files.passwordFile(), isStrict);
         report.section("Table file", text.lines().toList());
         if (hasApplied) {
             write(files.tableFile(), text);

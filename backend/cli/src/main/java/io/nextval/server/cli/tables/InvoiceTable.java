@@ -23,12 +23,14 @@ import java.util.Set;
  * @param sequence always has a schema
  * @param columns the table, its columns, the condition for a final row and the order, as SQL
  * @param databaseName the database's name in inferred keys; null if the user has set none
+ * @param strictGuard whether a new guard is strict; null if the description does not say
  */
 public record InvoiceTable(
         SourceDatabase database,
         QualifiedName sequence,
         JdbcColumns columns,
-        @Nullable String databaseName) {
+        @Nullable String databaseName,
+        @Nullable Boolean strictGuard) {
 
     /** The SQLSTATEs of PostgreSQL and of ODBC, which MySQL and H2 use. */
     private static final Set<String> UNDEFINED_COLUMN = Set.of("42703", "42S22");
@@ -61,7 +63,8 @@ public record InvoiceTable(
                         c.when(),
                         c.orderBy(),
                         c.touch()),
-                databaseName);
+                databaseName,
+                strictGuard);
     }
 
     /** Returns the sequence's name in the form of the driver's numbering. */

@@ -21,7 +21,8 @@ public enum TableKey {
     TIMESTAMP_ZONE,
     WHERE,
     WHEN,
-    ORDER_BY;
+    ORDER_BY,
+    STRICT_GUARD;
 
     /** Returns the key in a file, such as {@code id-column}. */
     public String key() {

@@ -115,7 +115,8 @@ public record TableSettings(Map<TableKey, String> values, @Nullable Path file) {
                         optional(TableKey.ORDER_BY),
                         optional(TableKey.TOUCH_COLUMN));
         QualifiedName sequence = sequence(schema);
-        return new InvoiceTable(database(login), sequence, columns, databaseName);
+        return new InvoiceTable(
+                database(login), sequence, columns, databaseName, flag(TableKey.STRICT_GUARD));
     }
 
     /** It is written as in SQL, so that an empty text is visible. The quotes are optional. */
@@ -136,13 +137,19 @@ public record TableSettings(Map<TableKey, String> values, @Nullable Path file) {
     }
 
     private boolean defaultsToToday() {
-        String value = requireNonNullElse(optional(TableKey.DEFAULT_TODAY), "false");
-        if (!value.equals("true") && !value.equals("false")) {
-            throw bad(TableKey.DEFAULT_TODAY, "write true or false");
-        } else if (value.equals("true") && optional(TableKey.DATE_COLUMN) == null) {
+        boolean isSet = requireNonNullElse(flag(TableKey.DEFAULT_TODAY), false);
+        if (isSet && optional(TableKey.DATE_COLUMN) == null) {
             throw usage(name(TableKey.DEFAULT_TODAY) + " requires " + name(TableKey.DATE_COLUMN));
         }
-        return value.equals("true");
+        return isSet;
+    }
+
+    private @Nullable Boolean flag(TableKey key) {
+        String value = optional(key);
+        if (value != null && !value.matches("true|false")) {
+            throw bad(key, "write true or false");
+        }
+        return value == null ? null : Boolean.valueOf(value);
     }
 
     /** A relative path starts at the description, so that every command finds the same file. */

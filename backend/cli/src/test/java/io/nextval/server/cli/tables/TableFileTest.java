@@ -50,6 +50,7 @@ final class TableFileTest {
                     default-today = true
                     when = status <> 'draft' AND kind = '#1'
                     order-by = created_at, uid
+                    strict-guard = false
                     """;
 
     /** Puts the path of the password file in the place of the password. */
@@ -82,7 +83,8 @@ final class TableFileTest {
                                         "status <> 'draft' AND kind = '#1'",
                                         "created_at, uid",
                                         "updated_at"),
-                                "shop-2"));
+                                "shop-2",
+                                false));
     }
 
     @Test

@@ -102,7 +102,7 @@ abstract class AbstractAttachIT extends AttachFixture {
         assertThat(site.takenOver()).isEmpty();
         assertRefused(site, "SELECT nextval_key FROM invoice", "nextval_key");
 
-        site.apply(WHEN, YEARLY);
+        site.apply(WHEN, YEARLY, LENIENT);
         assertThat(site.takenOver()).containsExactly("acme|1|2", "acme|1|1", "o'hara|1|1");
         assertThat(site.rows("SELECT id FROM invoice WHERE nextval_key IS NOT NULL ORDER BY id"))
                 .containsExactly("5", "6");
@@ -127,7 +127,7 @@ abstract class AbstractAttachIT extends AttachFixture {
         site.execute(
                 table("invoice", "code " + text).replace("tenant varchar(20)", "tenant " + text));
         site.execute(INSERT + "(1, 'acme', 'paid', '2026-01-02', 'INV-2026-1')");
-        site.apply(WHEN, YEARLY);
+        site.apply(WHEN, YEARLY, LENIENT);
         site.execute(
                 INSERT + "(2, 'acme', 'open', '2026-01-02', NULL)",
                 "INSERT INTO invoice (id, status, nextval_key) VALUES (3, 'draft', NULL), (4, 'draft', '00000000-0000-0000-0000-000000000000')");
@@ -232,7 +232,7 @@ abstract class AbstractAttachIT extends AttachFixture {
                 .containsPattern(
                         "gets a number +1  status is cancelled\nstays a draft +2  status is draft");
         assertUnchanged(site);
-        site.apply(WHEN, YEARLY, "--accept-old-numbers");
+        site.apply(WHEN, YEARLY, "--accept-old-numbers", LENIENT);
         assertThat(site.takenOver()).containsExactly("acme|1|5");
         assertDuplicate(site, INSERT + "(8, 'acme', 'paid', '2026-01-02', 'INV-2026-5')");
         site.execute(INSERT + "(9, NULL, 'paid', '2026-01-02', 'INV-2026-9')");
@@ -255,7 +255,7 @@ abstract class AbstractAttachIT extends AttachFixture {
         String fiscal = "--sequence-options=PER YEAR STARTING MONTH 4 DAY 6";
         assertThat(site.run(2, "attach", site.invoice(fiscal, "--where=kind = 'invoice'")))
                 .contains("placeholder");
-        site.apply(fiscal, "--placeholder=0", "--where=kind = 'invoice'");
+        site.apply(fiscal, "--placeholder=0", "--where=kind = 'invoice'", LENIENT);
         site.execute(
                 "UPDATE invoice SET code = 2 WHERE id = 3",
                 "UPDATE invoice SET code = 1 WHERE id = 3");
@@ -294,7 +294,7 @@ abstract class AbstractAttachIT extends AttachFixture {
                 .contains("TIME ZONE");
         String berlin = "--sequence-options=PER YEAR TIME ZONE 'Europe/Berlin'";
         assertThat(site.run(1, "attach", site.invoice(berlin))).contains("Set timestamp-zone");
-        site.apply(berlin, "--timestamp-zone=UTC");
+        site.apply(berlin, "--timestamp-zone=UTC", LENIENT);
         site.number();
         site.execute(
                 "UPDATE invoice SET issued_on = '2026-12-31 23:30:00.123' WHERE id = 2",

@@ -147,7 +147,7 @@ abstract class AbstractFindingsIT extends AbstractTakeoverIT {
     @Test
     void theWayBackOfTheInspectionEndsTheStrictGuardAndCanBeRepeated() throws Exception {
         Site site = site("rollback_plan");
-        String back = section(site.run(0, "attach", site.invoice(YEARLY)), "The way back");
+        String back = section(site.run(0, "attach", site.invoice(YEARLY, LENIENT)), "The way back");
         site.apply(YEARLY, "--strict-guard");
         site.runScript(back);
         site.runScript(back);
@@ -236,7 +236,7 @@ abstract class AbstractFindingsIT extends AbstractTakeoverIT {
         Site staging = sibling(site);
         site.insertOld("acme", 1);
         staging.insertOld("acme", 1);
-        site.apply(YEARLY);
+        site.apply(YEARLY, LENIENT);
         staging.apply("--accept-old-numbers");
         staging.insertDue();
         staging.number();
@@ -248,8 +248,8 @@ abstract class AbstractFindingsIT extends AbstractTakeoverIT {
     void anIdleTableBesideABusyOneGetsItsStrictGuard() throws Exception {
         Site idle = site("idle_beside");
         Site busy = sibling(idle);
-        idle.apply(YEARLY);
-        busy.apply();
+        idle.apply(YEARLY, LENIENT);
+        busy.apply(LENIENT);
         busy.insertDue();
         busy.number();
         idle.run(0, "attach", idle.option(), busy.option(), "--apply", "--strict-guard");

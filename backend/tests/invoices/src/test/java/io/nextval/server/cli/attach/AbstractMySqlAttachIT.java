@@ -64,7 +64,7 @@ abstract class AbstractMySqlAttachIT extends AbstractFindingsIT {
         site.execute(
                 "ALTER TABLE invoice MODIFY tenant char(9) NOT NULL",
                 INSERT + "(1, 'acme', 'open', '2026-01-02', NULL)");
-        site.apply(YEARLY, "--key-column=uid");
+        site.apply(YEARLY, "--key-column=uid", LENIENT);
         String onInsert =
                 "SELECT trigger_name FROM information_schema.triggers WHERE trigger_schema = 'bytes' AND event_manipulation = 'INSERT'";
         site.execute("DROP TRIGGER " + site.rows(onInsert).get(0));
@@ -119,7 +119,7 @@ abstract class AbstractMySqlAttachIT extends AbstractFindingsIT {
                 "SET time_zone = '+00:00'",
                 INSERT
                         + "(1, 'a', 'paid', '2026-01-02 02:00:00', 1), (2, 'a', 'paid', '2026-01-02 03:00:00', 2), (3, 'a', 'paid', '2026-03-01 12:00:00', 3)");
-        site.apply("--sequence-options=PER YEAR TIME ZONE 'America/New_York'");
+        site.apply("--sequence-options=PER YEAR TIME ZONE 'America/New_York'", LENIENT);
         site.execute("SET time_zone = '-05:00'", "DELETE FROM invoice WHERE code = 1");
         assertThat(site.rows("CHECK TABLE invoice"))
                 .containsExactly("zones.invoice|check|status|OK");

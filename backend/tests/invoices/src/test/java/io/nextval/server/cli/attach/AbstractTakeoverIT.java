@@ -10,6 +10,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 
+import io.nextval.testkit.SourceTree;
 import io.nextval.testkit.Sql;
 
 import org.junit.jupiter.api.Test;
@@ -17,6 +18,7 @@ import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -272,7 +274,7 @@ abstract class AbstractTakeoverIT extends AbstractAttachIT {
         Site us = sibling(eu);
         eu.insertOld("acme", 1, 2, 3);
         us.insertOld("acme", 1);
-        us.apply(YEARLY);
+        us.apply(YEARLY, LENIENT);
         eu.apply();
         eu.insertDue();
         eu.number();
@@ -296,7 +298,7 @@ abstract class AbstractTakeoverIT extends AbstractAttachIT {
     void theStrictGuardRefusesEveryOtherNumber() throws Exception {
         Site site = site("sole");
         site.insertOld("acme", 1);
-        site.apply(YEARLY, "--strict-guard");
+        site.apply(YEARLY);
         String refusal = "only the numbering gives numbers";
         assertThatThrownBy(() -> site.insertOld("acme", 2)).hasMessageContaining(refusal);
         site.insertDue();
@@ -310,9 +312,39 @@ abstract class AbstractTakeoverIT extends AbstractAttachIT {
         assertThat(site.apply()).contains("The table lacks nothing");
         assertThatThrownBy(() -> site.insertOld("acme", 3)).hasMessageContaining(refusal);
         site.audit(0);
-        site.apply("--no-strict-guard");
+        site.apply(LENIENT);
+        site.apply();
         site.insertOld("acme", 3);
         site.audit(1);
+    }
+
+    @Test
+    void theGuardThatAMigrationToolHasAddedBecomesStrict() throws Exception {
+        Site site = site("by_tool");
+        Path migration = site.directory().resolve("by_tool.sql");
+        site.run(0, "attach", site.invoice(YEARLY, "--migration-file=" + migration));
+        site.runScript(Files.readString(migration));
+        site.insertOld("acme", 1);
+
+        site.apply(YEARLY);
+        assertThatThrownBy(() -> site.insertOld("acme", 2))
+                .hasMessageContaining("only the numbering gives numbers");
+    }
+
+    @Test
+    void theManualsStatementClosesAGapUnderTheStrictGuard() throws Exception {
+        Site site = site("closed_gap", "code varchar(40) NOT NULL DEFAULT ''");
+        site.apply(YEARLY, "--placeholder=''", "--strict-guard");
+        site.execute(INSERT + "(917, 'acme', 'open', '2026-01-02', '')");
+        String page = Files.readString(SourceTree.ROOT.resolve("docs/reference/disasters.md"));
+        String script = printed(page, "(?s)## Close a gap\n.*?```sql\n(.*?)```");
+
+        // The page has PostgreSQL's statements, and links to those of the other databases.
+        site.execute(
+                site.database().startsWith("jdbc:postgresql:")
+                        ? new String[] {script}
+                        : corrected(printed(script, "(UPDATE .*);")));
+        assertThat(site.codes()).containsExactly("INV-2026-0010");
     }
 
     @Test
@@ -324,7 +356,7 @@ abstract class AbstractTakeoverIT extends AbstractAttachIT {
                         site.run(0, "attach", site.invoice(YEARLY, "--accept-old-numbers")),
                         "Migration"));
         site.execute(INSERT + "(2, 'acme', 'paid', '2026-01-02', 'EU-2')");
-        site.apply(YEARLY, "--accept-old-numbers");
+        site.apply(YEARLY, "--accept-old-numbers", LENIENT);
         site.insertDue();
         site.number();
         site.audit(0);
@@ -337,7 +369,7 @@ abstract class AbstractTakeoverIT extends AbstractAttachIT {
     void aRepeatedRunMovesNoCounter() throws Exception {
         Site site = site("typo");
         site.insertOld("acme", 1);
-        site.apply(YEARLY);
+        site.apply(YEARLY, LENIENT);
         site.insertDue();
         site.number();
         site.insertOld("acme", 9000);
@@ -390,7 +422,7 @@ abstract class AbstractTakeoverIT extends AbstractAttachIT {
     @Test
     void theRemedyForATakenNumberEndsWithAPassingAudit() throws Exception {
         Site site = site("taken");
-        site.apply(YEARLY);
+        site.apply(YEARLY, LENIENT);
         site.insertDue();
         site.number();
         site.insertOld("acme", 2);

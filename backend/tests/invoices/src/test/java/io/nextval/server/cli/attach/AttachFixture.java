@@ -29,6 +29,7 @@ import java.util.Map;
 @SuppressWarnings("NullAway.Init")
 abstract class AttachFixture {
     static final String WHEN = "--when=status <> 'draft'";
+    static final String LENIENT = "--no-strict-guard";
     static final String INSERT =
             "INSERT INTO invoice (id, tenant, status, issued_on, code) VALUES ";
 

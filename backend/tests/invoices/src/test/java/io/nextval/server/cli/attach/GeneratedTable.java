@@ -69,7 +69,7 @@ record GeneratedTable(
                 options.add("--placeholder=" + blank);
             }
             if (random.nextBoolean()) {
-                options.add("--strict-guard");
+                options.add(AttachFixture.LENIENT);
             }
             addTables();
             boolean needsNumbers = rarely();

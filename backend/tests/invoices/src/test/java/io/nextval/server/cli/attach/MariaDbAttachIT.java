@@ -55,7 +55,7 @@ final class MariaDbAttachIT extends AbstractMySqlAttachIT {
     void theNextColumnIsStillAddedInstantly() throws Exception {
         Site site = site("instant", "code varchar(40) NOT NULL DEFAULT ''");
         site.insertOld("acme", 1);
-        site.apply(YEARLY, "--placeholder=''");
+        site.apply(YEARLY, "--placeholder=''", LENIENT);
         site.execute("ALTER TABLE invoice ADD COLUMN later int, ALGORITHM=INSTANT, LOCK=NONE");
         assertDuplicate(site, INSERT + "(2, 'acme', 'paid', '2026-01-02', 'INV-2026-1')");
     }

@@ -148,7 +148,7 @@ final class MariaDbBinaryLogIT extends AttachFixture {
         Site site = site("quoted");
         site.execute("SET GLOBAL binlog_format = ROW");
         try {
-            site.apply(YEARLY, "--placeholder=''");
+            site.apply(YEARLY, "--placeholder=''", LENIENT);
             replaceInTableFile(site, "table = invoice", "table = `invoice`");
             site.run(0, "attach", site.option(), "--apply");
             site.execute("ALTER TABLE invoice RENAME TO archive");

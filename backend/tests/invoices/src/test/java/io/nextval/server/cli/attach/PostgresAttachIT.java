@@ -109,7 +109,7 @@ final class PostgresAttachIT extends AbstractFindingsIT {
                                 "SELECT indisvalid FROM pg_index WHERE indrelid = 'invoice'::regclass"))
                 .containsExactly("t", "t", "t", "t");
         assertThat(site.rows("SELECT count(*) FROM pg_proc WHERE proname LIKE 'nextval\\_%'"))
-                .containsExactly("2"); // the guard and the record
+                .containsExactly("3"); // the guard, its strict part and the record
         site.execute(
                 "ALTER TABLE invoice ALTER code TYPE varchar(80), ALTER status TYPE text, ALTER tenant TYPE text",
                 INSERT + "(1, 'acme', 'open', '2026-01-02', NULL)");

@@ -281,11 +281,11 @@ final class PostgresInspectionIT extends AttachFixture {
     void onlyATriggerThatNumbersThisTableStopsTheStrictGuard() throws Exception {
         String events = "AFTER UPDATE OF status ON invoice FOR EACH ROW";
         Site ledger = withTrigger(events, "UPDATE archive SET code = NEW.code");
-        ledger.apply(YEARLY, "--accept-triggers");
+        ledger.apply(YEARLY, "--accept-triggers", LENIENT);
         ledger.apply("--strict-guard");
 
         Site own = withTrigger(events, "UPDATE public.invoice i SET code = 'x' WHERE id = NEW.id");
-        own.apply(YEARLY, "--accept-triggers");
+        own.apply(YEARLY, "--accept-triggers", LENIENT);
         assertThat(own.run(1, "attach", own.invoice("--strict-guard"))).contains("may set code");
     }
 

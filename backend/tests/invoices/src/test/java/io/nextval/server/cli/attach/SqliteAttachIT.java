@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nextval.testkit.Sql;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -208,6 +210,59 @@ final class SqliteAttachIT extends AbstractFindingsIT {
         assertThat(site.run(1, "attach", site.invoice("--apply", "--switch")))
                 .contains("Check this row first: id 2");
         assertThat(site.takenOver()).containsExactly("a|1|1");
+    }
+
+    @Test
+    void restoresTheTableOfTheCorrections() throws Exception {
+        Site site = site("dropped_corrections");
+        site.apply(YEARLY);
+        site.execute("DROP TABLE nextval_correction");
+
+        site.apply();
+        site.insertDue();
+        site.number();
+        assertThat(site.codes()).containsExactly("INV-2026-1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, true", "true, false", "false, true", "false, false"})
+    void aRebuiltTableGetsItsGuardBackInItsMode(boolean isStrict, boolean migratesFirst)
+            throws Exception {
+        Site site = site("rebuilt_" + isStrict + migratesFirst);
+        site.apply(YEARLY, isStrict ? "--strict-guard" : "--no-strict-guard");
+        site.insertDue();
+        site.number();
+        site.execute(
+                table("copy", "code varchar(40), nextval_key text"),
+                "INSERT INTO copy SELECT * FROM invoice",
+                "DROP TABLE invoice",
+                "ALTER TABLE copy RENAME TO invoice");
+        if (migratesFirst) {
+            Path migration = files.resolve(site.name() + ".sql");
+            site.run(0, "attach", site.option(), "--migration-file=" + migration);
+            site.runScript(Files.readString(migration));
+        }
+
+        site.run(0, "attach", site.option(), "--apply");
+        assertRefused(site, "UPDATE invoice SET code = 'INV-2026-7'", "keeps its number");
+        String foreign = INSERT + "(2, 'acme', 'open', '2026-01-02', 'INV-2026-2')";
+        if (isStrict) {
+            assertRefused(site, foreign, "only the numbering gives numbers");
+        } else {
+            site.execute(foreign);
+        }
+    }
+
+    @Test
+    void anOutdatedTableFileDoesNotChangeTheGuardsMode() throws Exception {
+        Site site = site("outdated_mode");
+        site.apply(YEARLY, "--no-strict-guard");
+        assertThat(site.run(0, "attach", site.option(), "--apply", "--strict-guard"))
+                .contains("write strict-guard = true into the table file");
+
+        site.run(0, "attach", site.option(), "--apply");
+        String foreign = INSERT + "(1, 'acme', 'open', '2026-01-02', 'INV-2026-1')";
+        assertRefused(site, foreign, "only the numbering gives numbers");
     }
 
     @Test
