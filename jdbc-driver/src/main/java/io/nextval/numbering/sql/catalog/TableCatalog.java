@@ -153,6 +153,21 @@ public record TableCatalog(
         return found;
     }
 
+    /** Returns an expression in which a generated column's own expression takes its place. */
+    public String inlined(String sql, Field generated) {
+        StringBuilder text = new StringBuilder();
+        int end = 0;
+        for (Matcher token = TOKEN.matcher(sql); token.find(); ) {
+            if (token.group(1) != null && generated.equals(field(token.group(1)))) {
+                text.append(
+                        sql.substring(end, token.start()).replaceFirst("(?:" + NAME + ")\\.$", ""));
+                text.append("(CAST(%s AS %s))".formatted(generated.expression, generated.type));
+                end = token.end();
+            }
+        }
+        return text + sql.substring(end);
+    }
+
     /** Returns an expression, followed by those of the generated columns that it names. */
     public String expanded(String sql) {
         List<String> texts = new ArrayList<>(List.of(sql));

@@ -20,9 +20,10 @@ sealed interface Dialect permits PostgresDialect, MySqlDialect, SqliteDialect {
     /**
      * A trigger of the table.
      *
+     * @param works false if it is disabled, or has a defect that can make a write fail
      * @param drop the statements that remove it
      */
-    record Trigger(String name, String source, boolean isEnabled, List<String> drop) {
+    record Trigger(String name, String source, boolean works, List<String> drop) {
         /** Null for a trigger of the application. */
         Guard.@Nullable Role role() {
             return Guard.Role.of(source);
@@ -151,7 +152,8 @@ sealed interface Dialect permits PostgresDialect, MySqlDialect, SqliteDialect {
 
     /** Builds an index of one relation without blocking writes, as far as the database can. */
     List<String> createIndex(
-            TargetTable target, Relation relation, String name, IndexDefinition index);
+            TargetTable target, Relation relation, String name, IndexDefinition index)
+            throws SQLException;
 
     List<String> dropIndex(TargetTable target, Relation relation, String name, boolean hasColumn);
 

@@ -226,11 +226,16 @@ record GuardRules(TargetTable target, boolean fillsKeys) {
 
     /** The condition that a condition of the description is true for a row. It is never NULL. */
     String holds(String row, String condition) {
-        return valueOf(row, "CASE WHEN " + condition + " THEN 1 ELSE 0 END") + " = 1";
+        return condition(row, condition) + " = 1";
     }
 
     private String fails(String row, String condition) {
-        return valueOf(row, "CASE WHEN " + condition + " THEN 1 ELSE 0 END") + " = 0";
+        return condition(row, condition) + " = 0";
+    }
+
+    /** The value of a condition of the description for a row, as 1 or 0. */
+    String condition(String row, String condition) {
+        return valueOf(row, "CASE WHEN " + condition + " THEN 1 ELSE 0 END");
     }
 
     /** The value of a column or an expression of the description, for the row OLD or NEW. */

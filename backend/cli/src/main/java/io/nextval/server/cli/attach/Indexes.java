@@ -12,7 +12,9 @@ import org.jspecify.annotations.Nullable;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -68,6 +70,42 @@ final class Indexes {
             leaf.indexes().stream()
                     .filter(index -> isOwn(index, role))
                     .forEach(index -> wayBack.addAll(drop(leaf, index.name())));
+        }
+    }
+
+    /**
+     * MySQL drops the index that it has made for a foreign key as soon as another index begins with
+     * its columns, and then refuses to drop that one. The command's indexes begin with the number
+     * or the key; those of releases up to 0.8.0 also with the series. Call it before the other
+     * plans.
+     */
+    void ofForeignKeys() throws SQLException {
+        if (!(dialect instanceof MySqlDialect mySql)) {
+            return;
+        }
+        for (Map.Entry<String, List<String>> key : mySql.foreignKeys(target).entrySet()) {
+            List<String> columns = key.getValue();
+            Optional<String> present =
+                    catalog.relation().indexes().stream()
+                            .filter(index -> !index.name().startsWith("nextval_"))
+                            .filter(
+                                    index ->
+                                            Collections.indexOfSubList(index.parts(), columns) == 0)
+                            .map(Index::name)
+                            .findFirst();
+            String add = mySql.addIndex(target, present.orElse(key.getKey()), columns);
+            Field first = catalog.field(columns.get(0));
+            if (target.number().equals(first) || target.key().equals(first)) {
+                wayBack.add(add);
+            } else if (present.isEmpty()) {
+                wayBack.add(add);
+                steps.add(
+                        new Step.Online(
+                                "The foreign key gets its own index back.",
+                                List.of(add),
+                                List.of(),
+                                null));
+            }
         }
     }
 

@@ -35,7 +35,6 @@ final class Migration {
      *
      * @param hasInferredKeys whether a due row without a key may have drawn its number already
      * @param getsKey the condition under which a row without a number gets a key; null if none does
-     * @param keepsEarlier whether the triggers of an earlier release stay as they are
      * @param takeover null to record none
      */
     record Aim(
@@ -44,7 +43,6 @@ final class Migration {
             @Nullable String getsKey,
             boolean notifies,
             boolean isStrict,
-            boolean keepsEarlier,
             @Nullable TakeoverRecord takeover) {}
 
     private Migration(TargetTable target) {
@@ -70,9 +68,6 @@ final class Migration {
     private void plan(Aim aim, Request.Accepted accepted, Findings findings) throws SQLException {
         NameAllocator names = new NameAllocator(target);
         OwnTriggers triggers = new OwnTriggers(target, names, aim.hasInferredKeys);
-        if (aim.keepsEarlier) {
-            triggers.keepEarlier();
-        }
         List<Guard> others = triggers.others();
         boolean sharesKey = others.stream().anyMatch(guard -> guard.hasKey(target.keySql()));
         addColumn();
@@ -87,6 +82,7 @@ final class Migration {
         }
 
         Indexes indexes = new Indexes(target, names, findings);
+        indexes.ofForeignKeys();
         indexes.ofKey(sharesKey);
         IndexDefinition checked =
                 indexes.ofNumber(
@@ -106,10 +102,6 @@ final class Migration {
                         .add(
                                 "with binlog_format = MIXED, the trigger that keeps the numbers unique locks other invoices, and can deadlock with the application. Add --strict-guard, which needs no such trigger, or set binlog_format to ROW");
             }
-        }
-        if (triggers.hasKeptEarlier()) {
-            findings.notes.add(
-                    "the triggers of release 0.6.0 or 0.7.0 that fit the description stay as they are, because this user may not replace them");
         }
         record.addAll(triggers.takeover(aim.takeover));
         briefWayBack.addAll(0, triggers.wayBack());

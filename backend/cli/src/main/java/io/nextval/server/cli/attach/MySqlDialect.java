@@ -1,5 +1,6 @@
 package io.nextval.server.cli.attach;
 
+import io.nextval.numbering.sql.catalog.Guard;
 import io.nextval.numbering.sql.catalog.TableCatalog.Field;
 import io.nextval.numbering.sql.catalog.TableCatalog.Relation;
 import io.nextval.rules.SqlQuotes;
@@ -12,8 +13,11 @@ import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -27,7 +31,8 @@ record MySqlDialect(boolean isMariaDb) implements Dialect {
     static final String DEFAULT_WAITS =
             "SET SESSION lock_wait_timeout = DEFAULT, innodb_lock_wait_timeout = DEFAULT";
     private static final String DROP = "DROP TRIGGER IF EXISTS ";
-    private static final Pattern DROPPED = Pattern.compile(" DROP (INDEX|COLUMN) `(\\w+)`");
+    private static final Pattern CHANGE =
+            Pattern.compile(" (ADD|DROP) (INDEX|COLUMN) (`(?:[^`]|``)++`)");
     private static final String IS_GUARDED = "NOT (@nextval_correction <=> 1)";
     private static final int LOCK_TIMEOUT = 1205;
     private static final int DEADLOCK = 1213;
@@ -177,12 +182,15 @@ record MySqlDialect(boolean isMariaDb) implements Dialect {
     public List<Trigger> triggers(TargetTable target) throws SQLException {
         Relation relation = target.catalog().relation();
         String sql =
-                "SELECT CONCAT_WS(' ', action_timing, event_manipulation, ';', action_statement), trigger_name FROM information_schema.triggers WHERE event_object_schema = %s AND event_object_table = %s ORDER BY trigger_name"
+                "SELECT CONCAT_WS(' ', action_timing, event_manipulation, ';', action_statement), trigger_name, definer FROM information_schema.triggers WHERE event_object_schema = %s AND event_object_table = %s ORDER BY trigger_name"
                         .formatted(schema(relation), literal(relation.name()));
         List<Trigger> all = new ArrayList<>();
         for (List<String> row : target.session().rows(sql)) {
             String drop = DROP + qualified(relation, row.get(1));
-            all.add(new Trigger(row.get(1), row.get(0), true, List.of(drop)));
+            boolean works =
+                    Guard.Role.of(row.get(0)) == null
+                            || new Definer(target, this, row.get(2)).lacks(row.get(0)).isEmpty();
+            all.add(new Trigger(row.get(1), row.get(0), works, List.of(drop)));
         }
         return all;
     }
@@ -322,7 +330,12 @@ record MySqlDialect(boolean isMariaDb) implements Dialect {
             TargetTable target, Relation relation, String name, IndexDefinition index) {
         String alter = "ALTER TABLE " + target.table();
         List<String> statements = new ArrayList<>();
-        List<String> parts = index.parts().stream().map(part -> withPrefix(target, part)).toList();
+        List<String> parts = new ArrayList<>(index.parts());
+        parts.replaceAll(part -> withPrefix(target, part));
+        if (index.isUnique()) {
+            // The server drops a foreign key's own index for one that begins with the series.
+            Collections.reverse(parts);
+        }
         if (!index.isPlain()) {
             parts = List.of(quoted(name));
             if (target.catalog().field(quoted(name)) != null) {
@@ -356,34 +369,56 @@ record MySqlDialect(boolean isMariaDb) implements Dialect {
                 : List.of(index);
     }
 
-    /** Lets the statements of {@link #dropIndex} run twice. MySQL has no IF EXISTS for them. */
-    List<String> repeatable(TargetTable target, List<String> drops) {
+    /** The statement that gives a foreign key an index of its own. */
+    String addIndex(TargetTable target, String name, List<String> columns) {
+        return "ALTER TABLE %s ADD INDEX %s (%s)"
+                        .formatted(target.table(), quoted(name), String.join(", ", columns))
+                + ONLINE;
+    }
+
+    /** The quoted columns of each foreign key of the table, by its name. */
+    Map<String, List<String>> foreignKeys(TargetTable target) throws SQLException {
+        Relation relation = target.catalog().relation();
+        String sql =
+                "SELECT constraint_name, column_name FROM information_schema.key_column_usage WHERE table_schema = %s AND table_name = %s AND referenced_table_name IS NOT NULL ORDER BY ordinal_position"
+                        .formatted(schema(relation), literal(relation.name()));
+        Map<String, List<String>> keys = new TreeMap<>();
+        for (List<String> row : target.session().rows(sql)) {
+            keys.computeIfAbsent(row.get(0), name -> new ArrayList<>()).add(quoted(row.get(1)));
+        }
+        return keys;
+    }
+
+    /**
+     * Lets the statements of {@link #addIndex} and {@link #dropIndex} run twice. MySQL has no IF
+     * EXISTS for them.
+     */
+    List<String> repeatable(TargetTable target, List<String> changes) {
         Relation relation = target.catalog().relation();
         List<String> all = new ArrayList<>();
-        for (String drop : drops) {
-            Matcher what = DROPPED.matcher(drop);
-            if (isMariaDb || !what.find()) {
-                all.add(DROPPED.matcher(drop).replaceFirst(" DROP $1 IF EXISTS `$2`"));
+        for (String change : changes) {
+            Matcher what = CHANGE.matcher(change);
+            String test = what.find() && what.group(1).equals("ADD") ? "NOT EXISTS" : "EXISTS";
+            if (isMariaDb) {
+                all.add(what.replaceFirst(" $1 $2 IF " + test + " $3"));
                 continue;
             }
-            String list =
-                    what.group(1).equals("INDEX")
-                            ? "statistics WHERE index_name"
-                            : "columns WHERE column_name";
             String found =
-                    "SELECT 1 FROM information_schema." + list + " = '" + what.group(2) + "'";
-            found +=
-                    " AND table_schema = "
-                            + schema(relation)
-                            + " AND table_name = "
-                            + literal(relation.name());
+                    "SELECT 1 FROM information_schema.%s = %s AND table_schema = %s AND table_name = %s"
+                            .formatted(
+                                    what.group(2).equals("INDEX")
+                                            ? "statistics WHERE index_name"
+                                            : "columns WHERE column_name",
+                                    literal(SqlQuotes.unquoted(what.group(3))),
+                                    schema(relation),
+                                    literal(relation.name()));
             all.add(
-                    "SET @nextval_drop = IF(EXISTS ("
-                            + found
-                            + "), "
-                            + literal(drop)
-                            + ", 'DO 0')");
-            all.addAll(List.of("PREPARE nextval_drop FROM @nextval_drop", "EXECUTE nextval_drop"));
+                    "SET @nextval_change = IF(%s (%s), %s, 'DO 0')"
+                            .formatted(test, found, literal(change)));
+            all.addAll(
+                    List.of(
+                            "PREPARE nextval_change FROM @nextval_change",
+                            "EXECUTE nextval_change"));
         }
         return all;
     }

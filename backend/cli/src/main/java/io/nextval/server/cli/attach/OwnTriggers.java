@@ -13,7 +13,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -24,14 +27,14 @@ final class OwnTriggers {
     /** Follows the mark of a guard with {@link GuardRules#fillsKeys}. */
     private static final String FILLS_KEYS = ", fills keys";
 
+    private static final String VERSION = ", version ";
+
     private final TargetTable target;
     private final Dialect dialect;
     private final NameAllocator names;
     private final List<Trigger> all;
     private final GuardRules rules;
     private final List<String> wayBack = new ArrayList<>();
-    private final List<Trigger> kept = new ArrayList<>();
-    private boolean keepsEarlier;
 
     private interface Source {
         Creation create(String name, String mark) throws SQLException;
@@ -71,27 +74,6 @@ final class OwnTriggers {
                 .toList();
     }
 
-    /**
-     * Lets the triggers count as current that release 0.6.0 or 0.7.0 has created for this
-     * description. Call it before the methods that plan.
-     */
-    void keepEarlier() {
-        keepsEarlier = true;
-    }
-
-    /** Whether the plans so far keep a trigger of an earlier release. */
-    boolean hasKeptEarlier() {
-        return !kept.isEmpty();
-    }
-
-    /** Keeps all earlier triggers of a role, or none. Returns whether it keeps them. */
-    private boolean keep(Role role, @Nullable IndexDefinition index) {
-        EarlierTriggers earlier = new EarlierTriggers(rules);
-        return keepsEarlier
-                && own(role).stream().allMatch(each -> earlier.includes(each, index))
-                && kept.addAll(own(role));
-    }
-
     /** Whether the present guard has the description's condition for its rows. */
     boolean keepScope() {
         return own(Role.GUARD).stream()
@@ -103,7 +85,6 @@ final class OwnTriggers {
     }
 
     List<Step> guard() throws SQLException {
-        keep(Role.GUARD, null);
         return plan(
                 Role.GUARD,
                 "The guard fills the key of a new row, and protects the key, number, series and date.",
@@ -114,7 +95,6 @@ final class OwnTriggers {
         if (!(dialect instanceof PostgresDialect postgres)) {
             return List.of();
         }
-        keep(Role.NOTIFIER, null);
         Source source = (name, mark) -> postgres.notifier(rules, name, mark);
         return isWanted
                 ? plan(
@@ -125,7 +105,6 @@ final class OwnTriggers {
     }
 
     List<Step> strictGuard(boolean isWanted) throws SQLException {
-        keep(Role.STRICT, null);
         Source source = (name, mark) -> dialect.strictGuard(rules, name, mark);
         return isWanted
                 ? plan(
@@ -148,8 +127,15 @@ final class OwnTriggers {
             return drop(own(Role.UNIQUE), "An index keeps the numbers unique.");
         }
         Source source = (name, mark) -> mySql.uniqueCheck(rules, index, name, mark);
-        return keep(Role.UNIQUE, index) || isWanted
-                ? plan(Role.UNIQUE, "Two documents cannot have the same number.", source)
+        String compared = rules.valueOf("NEW", mySql.uniqueValue(index));
+        String read = " FROM " + target.table() + " AS ";
+        return isWanted
+                ? plan(
+                        Role.UNIQUE,
+                        "Two documents cannot have the same number.",
+                        source,
+                        compared,
+                        read)
                 : omit(Role.UNIQUE, "The strict guard keeps the numbers unique.", source);
     }
 
@@ -190,8 +176,7 @@ final class OwnTriggers {
     }
 
     private boolean isRecordOf(TakeoverRecord record, Trigger trigger) {
-        return trigger.isEnabled()
-                && trigger.source().contains(record.mark(target.newGuard()) + '\'');
+        return trigger.works() && trigger.source().contains(record.mark(target.newGuard()) + '\'');
     }
 
     private List<Trigger> own(Role role) {
@@ -207,41 +192,36 @@ final class OwnTriggers {
                         || (!target.hasScope() && found.protects(wanted.number())));
     }
 
-    /** New triggers are created before the old ones are dropped, so the table is never without. */
-    private List<Step> plan(Role role, String purpose, Source source) throws SQLException {
+    /**
+     * New triggers are created before the old ones are dropped, so the table is never without.
+     *
+     * @param fragments see {@link TriggerInputs}
+     */
+    private List<Step> plan(Role role, String purpose, Source source, String... fragments)
+            throws SQLException {
         String mark =
                 target.newGuard().mark(role)
                         + (role == Role.GUARD && rules.fillsKeys() ? FILLS_KEYS : "")
                         + (role == Role.GUARD ? Guard.scopeMark(target.columns().where()) : "");
         Creation unnamed = source.create("", mark);
-        // A trigger stays current when its table is renamed, unless it reads that table.
-        String text = String.join("\n", unnamed.create());
-        String anyTable = text.replace(target.alias(), "").replaceAll(" ON .* FOR EACH ROW", "");
-        String version = NameAllocator.digest(role == Role.UNIQUE ? text : anyTable);
-        String versioned = mark + ", version " + version;
         List<Trigger> own = own(role);
         List<Trigger> current =
-                own.stream()
-                        .filter(
-                                each ->
-                                        kept.contains(each)
-                                                || (each.isEnabled()
-                                                        && each.source().contains(versioned)))
-                        .toList();
-        if (current.size()
-                == unnamed.create().stream()
-                        .filter(sql -> sql.startsWith("CREATE TRIGGER"))
-                        .count()) {
+                current(role, unnamed, new TriggerInputs(rules, List.of(fragments)));
+        if (!current.isEmpty()) {
             wayBack.addAll(drops(current));
             return drop(
                     own.stream().filter(each -> !current.contains(each)).toList(),
                     "These triggers are outdated.");
         }
+        // The version names the triggers that belong together, whatever their table is called.
+        String text = String.join("\n", unnamed.create());
+        String anyTable = text.replace(target.alias(), "").replaceAll(" ON .* FOR EACH ROW", "");
+        String version = NameAllocator.digest(role == Role.UNIQUE ? text : anyTable);
         String ending = role == Role.NOTIFIER ? "notify" : role.name().toLowerCase(Locale.ROOT);
         Creation creation =
                 source.create(
                         names.free(target.catalog().relation(), '_' + ending + '_' + version),
-                        versioned);
+                        mark + VERSION + version);
         wayBack.addAll(creation.drop());
         List<String> statements = new ArrayList<>(creation.create());
         statements.addAll(drops(own));
@@ -249,6 +229,36 @@ final class OwnTriggers {
             statements.addAll(sqlite.runFirst(target));
         }
         return List.of(new Step.Brief(purpose, statements));
+    }
+
+    /**
+     * Returns the working triggers that do what the wanted ones would; none if the table lacks one.
+     * Their text may be that of any release. Replacing them would need privileges and a lock, and
+     * in MySQL it would change the user as whom they run.
+     */
+    private List<Trigger> current(Role role, Creation wanted, TriggerInputs inputs) {
+        if (role == Role.GUARD
+                && dialect instanceof SqliteDialect sqlite
+                && sqlite.runsTooEarly(all)) {
+            return List.of();
+        }
+        Map<String, List<Trigger>> versions = new TreeMap<>();
+        for (Trigger each : own(role)) {
+            if (each.works() && each.source().contains(target.newGuard().mark(role) + ',')) {
+                String version = each.source().replaceFirst("(?s).*?" + VERSION + "(\\w+).*", "$1");
+                versions.computeIfAbsent(version, unused -> new ArrayList<>()).add(each);
+            }
+        }
+        long count =
+                wanted.create().stream().filter(sql -> sql.startsWith("CREATE TRIGGER")).count();
+        Set<String> needed = inputs.of(String.join("\n", wanted.create()));
+        for (List<Trigger> triggers : versions.values()) {
+            String sources = String.join("\n", triggers.stream().map(Trigger::source).toList());
+            if (triggers.size() == count && inputs.of(sources).equals(needed)) {
+                return triggers;
+            }
+        }
+        return List.of();
     }
 
     private static List<Step> drop(List<Trigger> triggers, String purpose) {

@@ -1,5 +1,6 @@
 package io.nextval.server.cli.attach;
 
+import io.nextval.numbering.sql.catalog.TableCatalog;
 import io.nextval.numbering.sql.catalog.TableCatalog.Field;
 import io.nextval.numbering.sql.catalog.TableCatalog.Relation;
 import io.nextval.rules.Per;
@@ -15,11 +16,16 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The SQL of PostgreSQL 13 and later. Stateless. */
-final class PostgresDialect implements Dialect {
+/**
+ * The SQL of PostgreSQL 13 and later. Immutable.
+ *
+ * @param searchPath the schemas in which the command's session finds the names of a description
+ */
+record PostgresDialect(String searchPath) implements Dialect {
     /** Lasts for the transaction. */
     static final String BRIEF_WAIT = "SET LOCAL lock_timeout = '250ms'";
 
@@ -58,8 +64,20 @@ final class PostgresDialect implements Dialect {
             RETURN NULL;
             """;
 
+    private static final String VIRTUAL_COLUMNS =
+            "SELECT attname FROM pg_attribute WHERE attrelid = to_regclass(%s) AND attgenerated = 'v'";
+
     private static final String PARTITION_ROOT =
             "(SELECT n.nspname || '.' || c.relname FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace WHERE c.oid = pg_partition_root(TG_RELID))";
+
+    /** The setting itself may contain "$user", which is another schema for each writer. */
+    static PostgresDialect of(Session session) throws SQLException {
+        String path =
+                session.rows("SELECT unnest(current_schemas(false))").stream()
+                        .map(row -> SqlQuotes.identifier(row.get(0)))
+                        .collect(Collectors.joining(", "));
+        return new PostgresDialect(path.isEmpty() ? "pg_catalog" : path);
+    }
 
     @Override
     public String quoted(String name) {
@@ -220,7 +238,7 @@ final class PostgresDialect implements Dialect {
         String sql =
                 """
                 SELECT p.prosrc, t.tgenabled, t.tgname, n.nspname, p.proname, \
-                (SELECT count(*) FROM pg_trigger o WHERE o.tgfoid = p.oid AND o.tgparentid = 0) \
+                (SELECT count(*) FROM pg_trigger o WHERE o.tgfoid = p.oid AND o.tgparentid = 0), p.proconfig \
                 FROM pg_trigger t JOIN pg_proc p ON p.oid = t.tgfoid JOIN pg_namespace n ON n.oid = p.pronamespace \
                 WHERE t.tgrelid = to_regclass(%s) AND NOT t.tgisinternal ORDER BY t.tgname"""
                         .formatted(literal(target.table()));
@@ -229,7 +247,8 @@ final class PostgresDialect implements Dialect {
             List<String> drop =
                     drop(target, row.get(2), quoted(row.get(3)) + '.' + quoted(row.get(4)));
             drop = drop.subList(0, row.get(5).equals("1") ? 2 : 1);
-            all.add(new Trigger(row.get(2), row.get(0), row.get(1).matches("[OA]"), drop));
+            boolean works = row.get(1).matches("[OA]") && !row.get(6).contains("$user");
+            all.add(new Trigger(row.get(2), row.get(0), works, drop));
         }
         return all;
     }
@@ -331,7 +350,7 @@ final class PostgresDialect implements Dialect {
             TargetTable target, String name, String mark, String events, String when, String body) {
         String function = qualified(target.catalog().relation(), name);
         // A condition may name other tables and functions, which another session may not find.
-        String path = target.conditionsArePlain() ? "" : " SET search_path FROM CURRENT";
+        String path = target.conditionsArePlain() ? "" : " SET search_path = " + searchPath;
         String source = dollarQuoted("nextval", FUNCTION.formatted(mark, body.indent(2)));
         String header =
                 "CREATE FUNCTION " + function + "() RETURNS trigger LANGUAGE plpgsql" + path;
@@ -373,10 +392,23 @@ final class PostgresDialect implements Dialect {
         return "coalesce(CAST(" + series + " AS text), '')";
     }
 
+    /** A virtual column cannot be indexed, but the planner puts its expression into each query. */
     @Override
     public List<String> createIndex(
-            TargetTable target, Relation relation, String name, IndexDefinition index) {
-        return List.of(index.create("CONCURRENTLY " + quoted(name), target.sql(relation)));
+            TargetTable target, Relation relation, String name, IndexDefinition index)
+            throws SQLException {
+        TableCatalog catalog = target.catalog();
+        List<String> parts = new ArrayList<>(index.parts());
+        String predicate = index.predicate();
+        for (List<String> row :
+                target.session().rows(VIRTUAL_COLUMNS.formatted(literal(target.table())))) {
+            Field virtual = Objects.requireNonNull(catalog.field(quoted(row.get(0))));
+            parts.replaceAll(part -> catalog.inlined(part, virtual));
+            predicate = catalog.inlined(predicate, virtual);
+        }
+        return List.of(
+                new IndexDefinition(index.isUnique(), parts, predicate, index.isPlain())
+                        .create("CONCURRENTLY " + quoted(name), target.sql(relation)));
     }
 
     @Override

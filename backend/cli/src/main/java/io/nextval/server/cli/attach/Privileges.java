@@ -3,9 +3,11 @@ package io.nextval.server.cli.attach;
 import static java.util.Objects.requireNonNullElse;
 
 import io.nextval.numbering.sql.catalog.TableCatalog.Relation;
+import io.nextval.numbering.sql.database.JdbcColumns;
 import io.nextval.server.cli.tables.PrimaryCheck;
 
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -14,7 +16,10 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads from the catalog whether the user may run the migration on this server. One thread. */
+/**
+ * Reads from the catalog whether the user may run the migration on this server, and whether the
+ * guard has the privileges that it needs. One thread.
+ */
 final class Privileges {
     /** MySQL's errors for a missing privilege, a read-only server, and a trigger without SUPER. */
     private static final List<Integer> MYSQL_DENIED =
@@ -28,10 +33,15 @@ final class Privileges {
             CASE WHEN has_schema_privilege(relnamespace, 'CREATE') THEN 'CREATE' END, \
             CASE WHEN has_table_privilege(oid, 'TRIGGER') THEN 'TRIGGER' END, \
             CASE WHEN has_any_column_privilege(oid, 'UPDATE') THEN 'UPDATE' END]) FROM pg_class WHERE oid = to_regclass(%s)""";
-    private static final String FOREIGN_FUNCTION =
+    private static final String WRITERS_WITHOUT_SELECT =
             """
-            EXISTS (SELECT FROM pg_trigger t JOIN pg_proc p ON p.oid = t.tgfoid WHERE t.tgrelid = to_regclass(%s) \
-            AND strpos(p.prosrc, 'nextval_mark') > 0 AND NOT pg_has_role(p.proowner, 'USAGE'))""";
+            SELECT quote_ident(rolname) FROM pg_roles r, pg_class c WHERE c.oid = to_regclass(%s) AND rolname !~ '^pg_' \
+            AND has_any_column_privilege(r.oid, to_regclass(%s), 'INSERT, UPDATE') AND NOT (has_any_column_privilege(r.oid, c.oid, 'SELECT') \
+            AND has_schema_privilege(r.oid, relnamespace, 'USAGE')) ORDER BY 1""";
+    private static final Pattern READ_TABLE =
+            Pattern.compile(
+                    "(?i)(?<!DISTINCT )\\b(?:FROM|JOIN)\\s++(%1$s(?:\\.%1$s)?)"
+                            .formatted("(?:\"[^\"]++\"|`[^`]++`|\\p{L}[\\p{L}\\d_$]*+)"));
     private static final Pattern GRANT =
             Pattern.compile(
                     "(GRANT|REVOKE) (.+?) ON %1$s\\.%1$s (?:TO|FROM) "
@@ -94,18 +104,6 @@ final class Privileges {
         return target.dialect() instanceof PostgresDialect || has("TRIGGER");
     }
 
-    /**
-     * Whether the command would fail if it had to replace the table's triggers. In PostgreSQL, the
-     * user must own the table and the triggers' functions.
-     */
-    boolean preventNewTriggers(boolean applies) throws SQLException {
-        if (!(target.dialect() instanceof PostgresDialect postgres)) {
-            return logRefusesTriggers();
-        }
-        String foreign = FOREIGN_FUNCTION.formatted(postgres.literal(target.table()));
-        return applies && (!has("ALTER") || !has("CREATE") || session.holds(foreign));
-    }
-
     private boolean logRefusesTriggers() throws SQLException {
         return target.dialect() instanceof MySqlDialect
                 && has("TRIGGER")
@@ -121,7 +119,8 @@ final class Privileges {
      * Reports the privileges that the steps need and the user lacks. Without --apply, another user
      * may run the steps later.
      */
-    void check(List<Step> steps, boolean applies, Findings findings) throws SQLException {
+    void check(Migration migration, boolean applies, Findings findings) throws SQLException {
+        List<Step> steps = migration.effective();
         Set<String> lacking = new TreeSet<>();
         steps.forEach(step -> step.statements().forEach(sql -> lacking.addAll(neededFor(sql))));
         if (lacking.contains("TRIGGER") && logRefusesTriggers()) {
@@ -134,10 +133,59 @@ final class Privileges {
                     "the user may not run the migration, which needs the rights for %s. Connect as the table's owner, or let the owner run the migration"
                             .formatted(String.join(", ", lacking)));
         }
+        if (applies && lacking.isEmpty() && target.dialect() instanceof MySqlDialect mySql) {
+            checkDefiner(Definer.ofSession(target, mySql), migration, findings);
+        }
         if (applies && isReplica()) {
             findings.harms.add(
                     "the server is a replica, or read-only as a replica is. Connect to the primary. If this is a promoted MySQL or MariaDB replica, run RESET REPLICA ALL on it");
         }
+    }
+
+    private void checkDefiner(Definer definer, Migration migration, Findings findings)
+            throws SQLException {
+        List<Step> steps = new ArrayList<>(migration.effective());
+        if (has("TRIGGER")) { // otherwise the takeover stays unrecorded
+            steps.addAll(migration.record());
+        }
+        Set<String> lacking = new TreeSet<>();
+        for (Step step : steps) {
+            for (String sql : step.statements()) {
+                if (sql.startsWith("CREATE TRIGGER")) {
+                    lacking.addAll(definer.lacks(sql));
+                }
+            }
+        }
+        if (!lacking.isEmpty()) {
+            findings.harms.add(
+                    "the new triggers would run as %s, who lacks %s, so the application's writes could fail. Grant that to the user itself, not to a role or for single columns, or connect as another user"
+                            .formatted(definer.account(), String.join(", ", lacking)));
+        }
+    }
+
+    /** In PostgreSQL, the guard reads the tables of its conditions as the user who writes. */
+    void checkWriters(boolean notifies, Findings findings) throws SQLException {
+        if (!(target.dialect() instanceof PostgresDialect postgres)) {
+            return;
+        }
+        JdbcColumns columns = target.columns();
+        String condition = notifies || columns.date() != null ? target.isFinal() : columns.where();
+        for (String table : tablesIn(columns.series() + " " + columns.date() + " " + condition)) {
+            String sql =
+                    WRITERS_WITHOUT_SELECT.formatted(
+                            postgres.literal(table), postgres.literal(target.table()));
+            List<String> roles = session.rows(sql).stream().map(row -> row.get(0)).toList();
+            if (!roles.isEmpty()) {
+                findings.harms.add(
+                        "the guard reads %s as the user who writes, so the writes of %s would fail. Grant them SELECT on that table, and USAGE on its schema"
+                                .formatted(table, String.join(", ", roles)));
+            }
+        }
+    }
+
+    /** The names after FROM and JOIN. One in a call such as EXTRACT is a column. */
+    static List<String> tablesIn(String sql) {
+        return READ_TABLE.matcher(sql).results().map(found -> found.group(1)).distinct().toList();
     }
 
     private List<String> neededFor(String sql) {

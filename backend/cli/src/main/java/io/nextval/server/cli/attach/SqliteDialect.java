@@ -1,5 +1,6 @@
 package io.nextval.server.cli.attach;
 
+import io.nextval.numbering.sql.catalog.Guard.Role;
 import io.nextval.numbering.sql.catalog.TableCatalog.Field;
 import io.nextval.numbering.sql.catalog.TableCatalog.Relation;
 import io.nextval.rules.SqlQuotes;
@@ -259,18 +260,27 @@ final class SqliteDialect implements Dialect {
      * must see a write before the guard's UPDATE, as those of a full-text index assume.
      */
     List<String> runFirst(TargetTable target) throws SQLException {
-        List<Trigger> others =
-                triggers(target).stream().filter(each -> each.role() == null).toList();
         List<String> statements = new ArrayList<>();
-        if (others.stream().anyMatch(each -> ON_UPDATE.matcher(each.source()).lookingAt())) {
-            for (Trigger each : others) {
-                if (AFTER_WRITE.matcher(each.source()).lookingAt()) {
-                    statements.addAll(each.drop());
-                    statements.add(EMPTY_LINE.matcher(each.source()).replaceAll("$1"));
-                }
-            }
+        for (Trigger each : mustRunFirst(triggers(target))) {
+            statements.addAll(each.drop());
+            statements.add(EMPTY_LINE.matcher(each.source()).replaceAll("$1"));
         }
         return statements;
+    }
+
+    /** Whether a guard is newer than such a trigger, as release 0.6.0 has left it. */
+    boolean runsTooEarly(List<Trigger> all) {
+        List<Trigger> older = all.stream().takeWhile(each -> each.role() != Role.GUARD).toList();
+        return mustRunFirst(all).stream().anyMatch(older::contains);
+    }
+
+    private static List<Trigger> mustRunFirst(List<Trigger> all) {
+        List<Trigger> others = all.stream().filter(each -> each.role() == null).toList();
+        return others.stream().anyMatch(each -> ON_UPDATE.matcher(each.source()).lookingAt())
+                ? others.stream()
+                        .filter(each -> AFTER_WRITE.matcher(each.source()).lookingAt())
+                        .toList()
+                : List.of();
     }
 
     @Override

@@ -117,13 +117,12 @@ final class TablePlan {
             record = null;
         }
         Numbering numbering = sequence.definition().numbering();
-        boolean keepsEarlier = privileges.preventNewTriggers(request.applies());
         String getsKey =
                 keySwitch != null
                         ? keySwitch.withoutDraw()
                         : isInferred ? null : TableDescription.ALL;
         return new Migration.Aim(
-                numbering, isInferred, getsKey, request.notifies(), isStrict, keepsEarlier, record);
+                numbering, isInferred, getsKey, request.notifies(), isStrict, record);
     }
 
     TargetTable target() {
@@ -260,7 +259,8 @@ final class TablePlan {
                 && sequence.exists()) {
             shared.checkRowsOutside();
         }
-        privileges.check(migration.effective(), request.applies(), findings);
+        privileges.check(migration, request.applies(), findings);
+        privileges.checkWriters(request.notifies(), findings);
         boolean isAttached = isAttached();
         Set<String> judged =
                 new Constraints(target)

@@ -73,7 +73,7 @@ record TargetTable(
         String product = session.connection().getMetaData().getDatabaseProductName();
         Dialect dialect =
                 switch (product) {
-                    case "PostgreSQL" -> new PostgresDialect();
+                    case "PostgreSQL" -> PostgresDialect.of(session);
                     case "MySQL", "MariaDB" ->
                             new MySqlDialect(session.holds("VERSION() LIKE '%MariaDB%'"));
                     case "SQLite" -> new SqliteDialect();

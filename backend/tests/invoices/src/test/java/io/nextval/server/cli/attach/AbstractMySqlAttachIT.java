@@ -8,11 +8,14 @@ import io.nextval.testkit.FreePorts;
 import io.nextval.testkit.Sql;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.sql.SQLException;
+import java.util.List;
 
 /** What MySQL and MariaDB have in common. */
-abstract class AbstractMySqlAttachIT extends AbstractFindingsIT {
+abstract class AbstractMySqlAttachIT extends AbstractGuardIT {
     final int port = FreePorts.next();
 
     abstract String url(String database, String user);
@@ -85,6 +88,60 @@ abstract class AbstractMySqlAttachIT extends AbstractFindingsIT {
                 "INSERT INTO archive SELECT * FROM invoice");
         site.number();
         assertThat(site.codes()).containsExactly("INV-2026-1");
+    }
+
+    private Site withForeignKey(String name, String column) throws SQLException {
+        Site site = site(name);
+        site.execute(
+                "ALTER TABLE invoice MODIFY tenant varchar(20) NOT NULL",
+                "CREATE TABLE parent (name varchar(40) PRIMARY KEY)",
+                "ALTER TABLE invoice ADD CONSTRAINT `to-parent` FOREIGN KEY ("
+                        + column
+                        + ") REFERENCES parent (name)");
+        return site;
+    }
+
+    private static List<String> indexes(Site site) throws SQLException {
+        return site.rows(
+                "SELECT index_name, GROUP_CONCAT(column_name ORDER BY seq_in_index) FROM information_schema.statistics WHERE table_schema = DATABASE() AND table_name = 'invoice' GROUP BY index_name");
+    }
+
+    private static void assertWayBackRestores(Site site, String output, String index)
+            throws SQLException {
+        for (int run = 0; run < 2; run++) {
+            site.runScript(Site.section(output, "The way back"));
+            assertThat(indexes(site)).containsExactlyInAnyOrder("PRIMARY|id", index);
+        }
+    }
+
+    @Test
+    void theForeignKeyOfTheSeriesKeepsItsIndex() throws Exception {
+        Site site = withForeignKey("series_key", "tenant");
+        String output = site.apply(YEARLY);
+        assertThat(indexes(site)).contains("to-parent|tenant");
+        assertWayBackRestores(site, output, "to-parent|tenant");
+    }
+
+    @Test
+    void theWayBackGivesAForeignKeyOfTheNumberItsIndexBack() throws Exception {
+        Site site = withForeignKey("number_key", "code");
+        String output = site.apply(YEARLY, "--accept-constraint=to-parent");
+        assertWayBackRestores(site, output, "to-parent|code");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aForeignKeyGetsTheIndexBackThatAnEarlierReleaseDisplaced(boolean applies)
+            throws Exception {
+        Site site = withForeignKey("displaced_" + applies, "tenant");
+        // Up to release 0.8.0, the unique index began with the series.
+        site.runScript(
+                site.migration(site.invoice(YEARLY)).replace("(code, tenant)", "(tenant, code)"));
+        assertThat(indexes(site)).doesNotContain("to-parent|tenant");
+
+        String output = applies ? site.apply(YEARLY) : site.run(0, "attach", site.invoice(YEARLY));
+        assertThat(indexes(site).contains("to-parent|tenant")).isEqualTo(applies);
+        assertWayBackRestores(site, output, "to-parent|tenant");
     }
 
     @Test

@@ -12,6 +12,7 @@ import io.nextval.server.mysql.MySqlServers;
 import io.nextval.testkit.FreePorts;
 import io.nextval.testkit.Sql;
 
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -34,7 +35,7 @@ import java.util.List;
 /** {@code nextval attach} on a MariaDB with a binary log in the default format, MIXED. */
 @EnabledOnOs(value = OS.LINUX, architectures = "amd64")
 @Tag("nightly")
-final class MariaDbBinaryLogIT extends AttachFixture {
+final class MariaDbBinaryLogIT extends AttachFixture implements DefinerChecks {
     private final int port = FreePorts.next();
 
     @Override
@@ -54,6 +55,20 @@ final class MariaDbBinaryLogIT extends AttachFixture {
     String createDatabase(String name) throws SQLException {
         Sql.execute(MySqlServers.mariaDbUrl(port, "", "root"), "CREATE DATABASE " + name);
         return MySqlServers.mariaDbUrl(port, name, "root");
+    }
+
+    @Override
+    public Site siteWithoutSuper(String name) throws SQLException {
+        Site site = site(name);
+        site.execute("SET GLOBAL log_bin_trust_function_creators = 1");
+        return site;
+    }
+
+    @AfterEach
+    void distrustCreators() throws SQLException {
+        Sql.execute(
+                MySqlServers.mariaDbUrl(port, "", "root"),
+                "SET GLOBAL log_bin_trust_function_creators = 0");
     }
 
     @Test
@@ -93,54 +108,36 @@ final class MariaDbBinaryLogIT extends AttachFixture {
         site.audit(0);
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "kind varchar(9), 0, this user may not replace them",
-        "kind text, 1, refuses this user's triggers",
-        "tenant text, 1, refuses this user's triggers" // only the uniqueness trigger selects it
-    })
-    void aUserWithoutSuperKeepsEarlierTriggersUnlessTheyCanCrashTheServer(
-            String column, int exitCode, String message) throws Exception {
-        String name = "earlier_" + column.replaceAll("\\W", "");
-        Site site = site(name, "code varchar(40) NOT NULL DEFAULT '', kind varchar(9)");
-        site.applyWithRelease(
-                site.invoice(
-                        YEARLY,
-                        WHEN,
-                        "--where=kind = 'sale'",
-                        "--placeholder=''",
-                        "--strict-guard"));
-        // The type changes only now, because that release's own trial would crash the server.
-        site.execute(
-                "ALTER TABLE invoice MODIFY " + column,
-                "CREATE USER %s@localhost".formatted(name),
-                "GRANT ALL ON %1$s.* TO %1$s@localhost".formatted(name));
-        Path ofUser = site.directory().resolve(name + "-user.table");
-        Files.writeString(
-                ofUser, Files.readString(site.file()).replace("user=root", "user=" + name));
-        String[] apply = {"--table-file=" + ofUser, "--apply"};
-        assertThat(site.run(exitCode, "attach", apply)).contains(message);
+    @Test
+    void replacesEarlierTriggersThatCanCrashTheServer() throws Exception {
+        Site site = empty("crashing");
+        site.loadTriggersOf070();
+        List<String> before = AbstractGuardIT.guards(site);
+        site.execute("ALTER TABLE invoice MODIFY kind text");
 
-        // The administrator's migration replaces only the guard.
-        Path migration = site.directory().resolve(name + ".sql");
-        site.run(0, "attach", site.option(), "--migration-file=" + migration);
-        site.runScript(Files.readString(migration));
-        assertThat(site.run(exitCode, "attach", apply))
-                .contains("The table lacks nothing", message);
+        site.run(0, "attach", site.asIn070("--apply"));
+        assertThat(AbstractGuardIT.guards(site))
+                .hasSameSizeAs(before)
+                .doesNotContainAnyElementsOf(before);
     }
 
-    @Test
-    void aUserWithoutSuperDoesNotKeepAnEarlierTriggerThatReadsAnotherTable() throws Exception {
-        Site site = site("renamed");
-        site.applyWithRelease(site.invoice(YEARLY, "--placeholder=''", "--strict-guard"));
-        site.execute(
-                "ALTER TABLE invoice RENAME TO archive",
-                "CREATE USER renamed@localhost",
-                "GRANT ALL ON renamed.* TO renamed@localhost");
-        replaceInTableFile(site, "table = invoice", "table = archive");
-        replaceInTableFile(site, "user=root", "user=renamed");
-        assertThat(site.run(1, "attach", site.option(), "--apply"))
-                .contains("refuses this user's triggers");
+    @ParameterizedTest
+    @CsvSource({
+        "MODIFY kind varchar(9), invoice, false",
+        "MODIFY tenant text, invoice, true", // it could crash the server
+        "RENAME TO archive, archive, true"
+    })
+    void keepsAnEarlierUniquenessTriggerOnlyIfItWorks(
+            String change, String table, boolean isReplaced) throws Exception {
+        Site site = empty("unique_" + table + isReplaced);
+        site.loadTriggersOf070();
+        site.execute("ALTER TABLE invoice " + change);
+        String[] options = site.asIn070(LENIENT);
+        options[1] = "--table=" + site.name() + ".invoices=" + table;
+
+        String migration = site.migration(options);
+        assertThat(migration).contains("ADD UNIQUE INDEX");
+        assertThat(migration.contains("nextval unique check")).isEqualTo(isReplaced);
     }
 
     @Test

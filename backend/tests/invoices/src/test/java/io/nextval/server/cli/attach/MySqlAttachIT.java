@@ -5,19 +5,22 @@ import static io.nextval.server.cli.attach.Site.YEARLY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.server.mysql.MySqlServers;
+import io.nextval.testkit.Sql;
 
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
 
 /**
  * {@code nextval attach} on the MySQL server in the system property {@code nextval.mysqld}. It has
  * a binary log, with which MySQL refuses some ways to add a default.
  */
 @Tag("nightly")
-final class MySqlAttachIT extends AbstractMySqlAttachIT {
+final class MySqlAttachIT extends AbstractMySqlAttachIT implements DefinerChecks {
     @Override
     AutoCloseable startServer(Path in) throws Exception {
         return MySqlServers.mySql(in, port);
@@ -26,6 +29,18 @@ final class MySqlAttachIT extends AbstractMySqlAttachIT {
     @Override
     String url(String database, String user) {
         return MySqlServers.mySqlUrl(port, database, user);
+    }
+
+    @Override
+    public Site siteWithoutSuper(String name) throws SQLException {
+        Site site = site(name);
+        site.execute("SET GLOBAL log_bin_trust_function_creators = 1");
+        return site;
+    }
+
+    @AfterEach
+    void distrustCreators() throws SQLException {
+        Sql.execute(url("", "root"), "SET GLOBAL log_bin_trust_function_creators = 0");
     }
 
     @Test
@@ -76,22 +91,16 @@ final class MySqlAttachIT extends AbstractMySqlAttachIT {
 
     @Test
     void aUserWithoutSuperKeepsTheTriggersOfAnEarlierRelease() throws Exception {
-        Site site = site("earlier", "code varchar(40), kind text");
-        site.applyWithRelease(
-                site.invoice(YEARLY, WHEN, "--where=kind = 'sale'", "--strict-guard"));
-        site.execute(
-                "SET GLOBAL log_bin_trust_function_creators = 0",
-                "CREATE USER earlier",
-                "GRANT ALL ON earlier.* TO earlier");
+        Site site = empty("earlier");
+        site.loadTriggersOf070();
+        site.run(0, "attach", site.asIn070("--apply", "--write-table-file=" + site.file()));
+        site.execute("CREATE USER earlier", "GRANT ALL ON earlier.* TO earlier");
         String described = Files.readString(site.file()).replace("user=root", "user=earlier");
         Files.writeString(site.file(), described);
-        site.run(0, "attach", site.option());
-        assertThat(site.run(0, "attach", site.option(), "--apply"))
-                .contains("this user may not replace them");
+        site.run(0, "attach", site.option(), "--apply");
         Files.writeString(site.file(), described.replace("'sale'", "'refund'"));
         assertThat(site.run(1, "attach", site.option(), "--apply"))
-                .contains("refuses this user's triggers", "AFTER UPDATE")
-                .doesNotContain("stay as they are");
+                .contains("refuses this user's triggers");
     }
 
     @Test
@@ -118,7 +127,8 @@ final class MySqlAttachIT extends AbstractMySqlAttachIT {
                 "CREATE ROLE deploy",
                 "GRANT ALL ON `role\\_%`.* TO deploy",
                 "GRANT SUPER ON *.* TO deploy",
-                "CREATE USER deployer DEFAULT ROLE deploy");
+                "CREATE USER deployer DEFAULT ROLE deploy",
+                "GRANT SELECT, UPDATE, TRIGGER ON `role\\_%`.* TO deployer");
         new Site(site.name(), url("role_shop", "deployer"), site.cluster(), site.directory())
                 .apply(YEARLY);
         site.audit(0);

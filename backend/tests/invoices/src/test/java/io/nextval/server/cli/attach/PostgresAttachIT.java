@@ -27,7 +27,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** {@code nextval attach} on PostgreSQL. */
 @SuppressWarnings("NullAway.Init")
-final class PostgresAttachIT extends AbstractFindingsIT {
+final class PostgresAttachIT extends AbstractGuardIT {
     private SharedPostgres postgres;
 
     @Override

@@ -26,7 +26,6 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** {@code nextval attach} beside what PostgreSQL's users add to their tables. */
 @SuppressWarnings("NullAway.Init")
@@ -296,10 +295,9 @@ final class PostgresHarmIT extends AttachFixture {
         site.number();
         site.execute("SET nextval.correction = 'on'", "UPDATE invoice SET deleted = 1");
 
-        // As after an upgrade, the guard has another version.
-        site.execute(
-                "UPDATE pg_proc SET prosrc = replace(prosrc, ', version ', ', version 0') WHERE proname LIKE 'nextval\\_%'");
-        assertThat(site.run(0, "attach", site.option(), "--apply")).contains("done: The guard");
+        List<String> before = AbstractGuardIT.guards(site);
+        site.apply("--where=deleted IS NULL", WHEN);
+        assertThat(AbstractGuardIT.guards(site)).isNotEqualTo(before);
     }
 
     @Test
@@ -314,74 +312,76 @@ final class PostgresHarmIT extends AttachFixture {
     }
 
     @Test
-    void triggersOfAnEarlierReleaseCountOnlyForTheirOwnDescription() throws Exception {
-        Site site = site("earlier", "code varchar(40), kind text, issued date, ten text");
-        site.applyWithRelease(
-                Stream.of(site.invoice(YEARLY, WHEN, "--where=kind = 'sale'", "--notify"))
-                        .map(each -> each.replace("=tenant", "=lower(tenant)"))
-                        .toArray(String[]::new));
+    void aUserWhoOwnsNothingRepeatsTheCommandOnTheTriggersOfAnEarlierRelease() throws Exception {
+        Site site = empty("earlier");
+        site.loadTriggersOf070();
+        site.run(
+                0,
+                "attach",
+                site.asIn070("--apply", "--notify", "--write-table-file=" + site.file()));
         site.execute("CREATE USER earlier", "GRANT SELECT, UPDATE ON invoice TO earlier");
         String described = Files.readString(site.file()).replace("user=postgres", "user=earlier");
 
         Files.writeString(site.file(), described);
-        assertThat(site.run(0, "attach", site.option(), "--apply", "--notify"))
-                .contains("this user may not replace them");
-        for (List<String> change :
-                List.of(
-                        List.of("lower(tenant)", "tenant"),
-                        List.of("lower(tenant)", "ten"),
-                        List.of("issued_on", "issued"),
-                        List.of("'sale'", "'refund'"),
-                        List.of("'draft'", "'open'"))) {
-            Files.writeString(site.file(), described.replace(change.get(0), change.get(1)));
-            assertThat(site.run(1, "attach", site.option(), "--apply", "--notify"))
-                    .as("%s", change)
-                    .contains("BEFORE INSERT OR UPDATE", "may not run the migration");
-        }
-        Files.writeString(site.file(), described + "placeholder = 'DRAFT'\n");
+        site.run(0, "attach", site.option(), "--apply", "--notify");
+        Files.writeString(site.file(), described.replace("essai", "offre"));
+        assertThat(site.migration(site.option(), "--notify")).contains("pg_notify");
         assertThat(site.run(1, "attach", site.option(), "--apply", "--notify"))
-                .contains("pg_notify");
+                .contains("may not run the migration");
+    }
 
-        // The triggers' functions still belong to the user who has created them.
-        Files.writeString(site.file(), described);
+    private Site as(String user, Site site) {
+        return new Site(
+                site.name(),
+                postgres.getJdbcUrl(user, site.name()),
+                site.cluster(),
+                site.directory());
+    }
+
+    /** The owner's search path finds the tables through "$user". */
+    @Test
+    void theApplicationWritesAsAnotherUserThanTheOwner() throws Exception {
+        Site site = empty("own_schema");
         site.execute(
-                "ALTER TABLE invoice OWNER TO earlier", "GRANT CREATE ON SCHEMA public TO earlier");
-        assertThat(site.run(0, "attach", site.option(), "--apply", "--notify"))
-                .contains("this user may not replace them");
-        for (int run = 0; run < 2; run++) {
-            site.run(0, "attach", site.option(), "--apply", "--notify", "--strict-guard");
+                "CREATE USER billing; CREATE USER webapp; ALTER USER webapp SET search_path = billing",
+                "CREATE SCHEMA AUTHORIZATION billing");
+        Site owner = as("billing", site);
+        Site application = as("webapp", site);
+        owner.execute(
+                table("invoice", "code text"),
+                "CREATE TABLE customer AS SELECT text 'acme' AS name",
+                "GRANT USAGE ON SCHEMA billing TO webapp; GRANT ALL ON ALL TABLES IN SCHEMA billing TO webapp");
+        String where = "--where=tenant IN (SELECT name FROM customer)";
+        owner.apply(YEARLY, where);
+        application.insertDue();
+
+        // Up to release 0.8.0, the functions stored the setting itself.
+        for (String function :
+                owner.rows("SELECT proname FROM pg_proc WHERE proname LIKE 'nextval\\_%'")) {
+            owner.execute("ALTER FUNCTION " + function + " SET search_path FROM CURRENT");
         }
+        assertThatThrownBy(application::insertDue).hasMessageContaining("customer");
+        owner.apply(where);
+        application.insertDue();
+        owner.run(0, "number", owner.option(), "--once");
+        application.execute("UPDATE invoice SET status = 'paid'");
+        assertThat(owner.codes()).containsExactly("INV-2026-1", "INV-2026-2");
     }
 
     @Test
-    void anEarlierStrictGuardCountsOnlyForItsOwnRows() throws Exception {
-        Site site = site("mixed", "code varchar(40), kind text");
-        site.applyWithRelease(
-                site.invoice(YEARLY, WHEN, "--where=kind = 'sale'", "--strict-guard"));
-        site.execute("CREATE USER mixed", "GRANT SELECT, UPDATE ON invoice TO mixed");
-        String described = Files.readString(site.file());
+    void refusesAConditionThatAWriterCannotEvaluate() throws Exception {
+        Site site = site("unreadable");
+        site.execute(
+                "CREATE TABLE customer AS SELECT text 'acme' AS name",
+                "CREATE USER cashier; GRANT ALL ON invoice TO cashier");
+        String where = "--where=tenant IN (SELECT name FROM customer)";
+        assertThat(site.run(1, "attach", site.invoice(YEARLY, where, "--apply")))
+                .contains("the guard reads customer", "the writes of cashier would fail");
+        assertUnchanged(site);
 
-        assertThat(applyAfterTheOwnersMigration(site, described, 0))
-                .contains("The table lacks nothing", "this user may not replace them");
-        for (String other :
-                List.of(
-                        described.replace("'sale'", "'refund'"),
-                        described.replaceAll("(?m)^where .*$", ""))) {
-            assertThat(applyAfterTheOwnersMigration(site, other, 1))
-                    .contains("The table lacks nothing", "AFTER INSERT OR UPDATE")
-                    .doesNotContain("this user may not replace them");
-        }
-    }
-
-    /** The owner's migration replaces the guard, and leaves the strict guard to --apply. */
-    private static String applyAfterTheOwnersMigration(Site site, String described, int exitCode)
-            throws Exception {
-        Path migration = site.directory().resolve(site.name() + ".sql");
-        Files.writeString(site.file(), described);
-        site.run(0, "attach", site.option(), "--migration-file=" + migration);
-        site.runScript(Files.readString(migration));
-        Files.writeString(site.file(), described.replace("user=postgres", "user=" + site.name()));
-        return site.run(exitCode, "attach", site.option(), "--apply");
+        site.execute("GRANT SELECT ON customer TO cashier");
+        site.apply(YEARLY, where);
+        as("cashier", site).insertDue();
     }
 
     @ParameterizedTest
@@ -413,11 +413,12 @@ final class PostgresHarmIT extends AttachFixture {
         Path ofUser = site.directory().resolve(user + ".table");
         Files.writeString(
                 ofUser, Files.readString(site.file()).replace("user = postgres", "user = " + user));
-        assertThat(site.run(0, "attach", "--table-file=" + ofUser, "--apply"))
-                .contains("this user may not replace them");
+        List<String> guards = AbstractGuardIT.guards(site);
+        site.run(0, "attach", "--table-file=" + ofUser, "--apply");
+        site.run(0, "attach", site.option(), "--apply");
+        assertThat(AbstractGuardIT.guards(site)).isEqualTo(guards);
 
         site.run(0, "attach", site.option(), "--apply", "--strict-guard");
-        assertRefused(site, "ALTER TABLE invoice DROP nextval_key", "depend");
         String insert =
                 "INSERT INTO invoice (tenant, finalized_at, code) VALUES ('acme', '2026-03-04 09:00Z', '%s')";
         assertRefused(site, insert.formatted("INV-2026-102"), "only the numbering gives numbers");

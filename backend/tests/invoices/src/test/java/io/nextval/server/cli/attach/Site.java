@@ -1,19 +1,18 @@
 package io.nextval.server.cli.attach;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.nextval.server.cli.Launcher;
 import io.nextval.server.cli.terminal.Streams;
-import io.nextval.testkit.Distribution;
+import io.nextval.testkit.SourceTree;
 import io.nextval.testkit.Sql;
 
 import java.io.BufferedReader;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Reader;
 import java.io.StringWriter;
-import java.net.URL;
-import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -21,7 +20,6 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** An empty database, and the cluster with a schema of the same name. */
@@ -53,26 +51,47 @@ record Site(String name, String database, String cluster, Path directory) {
         return run(0, "attach", invoice(options.toArray(String[]::new)));
     }
 
-    /** Attaches a table with the command of release 0.7.0, and writes its table file. */
-    void applyWithRelease(String... options) throws Exception {
-        Optional<Path> release =
-                Distribution.releases().stream()
-                        .map(Distribution::directory)
-                        .filter(each -> each.endsWith("nextval-0.7.0"))
-                        .findFirst();
-        assumeTrue(release.isPresent(), "no released version in -Dnextval.released");
-        List<String> command = new ArrayList<>();
-        command.add(release.get().resolve("bin/nextval").toString());
-        command.addAll(List.of("attach", cluster, "--apply", "--write-table-file=" + file()));
-        command.addAll(List.of(options));
-        if (!database.startsWith("jdbc:postgresql:")) {
-            Class<?> driver = DriverManager.getDriver(database).getClass();
-            URL jar = driver.getProtectionDomain().getCodeSource().getLocation();
-            command.add("--driver-jar=" + Path.of(jar.toURI()));
-        }
-        Process attach = new ProcessBuilder(command).redirectErrorStream(true).start();
-        String output = new String(attach.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(attach.waitFor()).as(output).isZero();
+    /**
+     * Creates {@code invoice} with the key column and the triggers that release 0.7.0 has printed
+     * for {@link #asIn070}.
+     */
+    void loadTriggersOf070() throws IOException, SQLException {
+        String product = database.split(":", -1)[1].replace("mariadb", "mysql");
+        Path script =
+                SourceTree.ROOT.resolve(
+                        "backend/tests/invoices/src/test/resources/guards/0.7.0-"
+                                + product
+                                + ".sql");
+        execute(
+                AttachFixture.table(
+                        "invoice", "code varchar(40) NOT NULL DEFAULT '', kind varchar(9)"));
+        runScript(Files.readString(script).strip().replace("shop.invoices", name + ".invoices"));
+    }
+
+    /** The options for the table of {@link #loadTriggersOf070}, followed by further ones. */
+    String[] asIn070(String... more) {
+        Stream<String> described =
+                Stream.of(
+                        invoice(
+                                YEARLY,
+                                "--placeholder=''",
+                                "--where=kind = 'sale'",
+                                "--when=status <> 'l''essai'"));
+        return Stream.concat(described, Stream.of(more))
+                .map(each -> each.replace("=tenant", "=lower(tenant)"))
+                .toArray(String[]::new);
+    }
+
+    /** Writes the migration to a file, and returns it; an empty text if the table lacks nothing. */
+    String migration(String... options) throws IOException {
+        Path script = Files.createTempFile(directory, name, ".sql");
+        Result result =
+                attempt(
+                        "attach",
+                        Stream.concat(Stream.of(options), Stream.of("--migration-file=" + script))
+                                .toArray(String[]::new));
+        assertThat(result.code).as(result.text).isBetween(0, 1);
+        return Files.readString(script);
     }
 
     /** Numbers the due rows of the table file, and expects that its checks warn of nothing. */

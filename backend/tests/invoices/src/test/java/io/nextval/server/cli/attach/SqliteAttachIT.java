@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** {@code nextval attach} on SQLite, and its answers to wrong input. */
-final class SqliteAttachIT extends AbstractFindingsIT {
+final class SqliteAttachIT extends AbstractGuardIT {
     private Path files = Path.of("");
 
     @Override
@@ -263,6 +263,22 @@ final class SqliteAttachIT extends AbstractFindingsIT {
         site.run(0, "attach", site.option(), "--apply");
         String foreign = INSERT + "(1, 'acme', 'open', '2026-01-02', 'INV-2026-1')";
         assertRefused(site, foreign, "only the numbering gives numbers");
+    }
+
+    /** Release 0.6.0 has left its guard newer than the application's triggers. */
+    @Test
+    void replacesAGuardThatRunsBeforeTheTriggersOfTheApplication() throws Exception {
+        Site site = site("too_early");
+        site.execute("CREATE TRIGGER changed AFTER UPDATE ON invoice BEGIN SELECT 1; END");
+        String migration = site.migration(site.invoice(YEARLY));
+        site.runScript(migration.replaceAll("(?m)^(DROP|CREATE) TRIGGER .*changed.*", "SELECT 1"));
+
+        site.apply(YEARLY);
+        assertThat(
+                        site.rows(
+                                "SELECT name FROM sqlite_master WHERE name = 'changed' OR name LIKE '%guard%' ORDER BY rowid"))
+                .endsWith("changed");
+        assertThat(site.migration(site.option())).isEmpty();
     }
 
     @Test
