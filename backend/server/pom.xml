@@ -74,6 +74,10 @@
       <groupId>com.google.re2j</groupId>
       <artifactId>re2j</artifactId>
     </dependency>
+    <dependency>
+      <groupId>commons-io</groupId>
+      <artifactId>commons-io</artifactId>
+    </dependency>
     <!-- Calcite's planner loads these, though no query uses them. -->
     <dependency>
       <groupId>commons-codec</groupId>

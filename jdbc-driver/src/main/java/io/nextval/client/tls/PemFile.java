@@ -90,8 +90,8 @@ public final class PemFile {
             if (Files.size(path) > BYTES_MAX) {
                 throw new TlsException(name + " is larger than " + BYTES_MAX + " bytes");
             }
-            // PEM is ASCII. Without its zero bytes, the UTF-16 that Windows tools write is, too.
-            text = Files.readString(path, StandardCharsets.ISO_8859_1).replace("\0", "");
+            // PEM is ASCII, and the text between its blocks may be in any encoding.
+            text = Files.readString(path, StandardCharsets.ISO_8859_1);
         } catch (NoSuchFileException e) {
             throw new TlsException(name + " does not exist", e);
         } catch (TlsException e) {
@@ -134,7 +134,7 @@ public final class PemFile {
             throw new TlsException(
                     name
                             + " has no certificate in PEM format (-----BEGIN CERTIFICATE-----);"
-                            + " if it is DER, convert it: openssl x509 -inform der -in "
+                            + " if it is UTF-16, save it as ASCII; if it is DER, convert it: openssl x509 -inform der -in "
                             + path);
         }
         return List.copyOf(found);
@@ -166,7 +166,8 @@ public final class PemFile {
             }
         }
         throw new TlsException(
-                name + " has no private key in PEM format (-----BEGIN PRIVATE KEY-----)");
+                name
+                        + " has no private key in PEM format (-----BEGIN PRIVATE KEY-----); if it is UTF-16, save it as ASCII");
     }
 
     private PrivateKey decode(byte[] pkcs8) throws TlsException {

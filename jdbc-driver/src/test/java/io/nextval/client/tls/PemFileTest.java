@@ -64,10 +64,15 @@ final class PemFileTest {
     }
 
     @Test
-    void readsWhatWindowsToolsSaveInUtf16() throws IOException {
-        Path wide = folder.resolve("wide.pem");
-        Files.writeString(wide, "\uFEFF" + Files.readString(rsa.cert()), StandardCharsets.UTF_16LE);
-        assertThat(PemFile.certificates("tls_cert", wide)).hasSize(1);
+    void readsUtf8WithAByteOrderMarkAndNamesUtf16AsACause() throws IOException {
+        String text = "\uFEFF" + Files.readString(rsa.cert()) + Files.readString(rsa.key());
+        Path file = Files.writeString(folder.resolve("marked.pem"), text);
+        assertThat(PemFile.certificates("tls_cert", file)).hasSize(1);
+
+        Files.writeString(file, text, StandardCharsets.UTF_16LE);
+        assertThatThrownBy(() -> PemFile.certificates("tls_cert", file))
+                .hasMessageContaining("if it is UTF-16, save it as ASCII");
+        assertKeyRefused(file, "if it is UTF-16, save it as ASCII");
     }
 
     @Test

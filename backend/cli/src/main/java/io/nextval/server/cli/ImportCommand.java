@@ -118,7 +118,7 @@ final class ImportCommand implements Callable<Integer> {
             names = "--encoding",
             paramLabel = "NAME",
             description =
-                    "Encoding of a dump that is not UTF-8 or UTF-16, such as" + " windows-1252.")
+                    "Encoding of a dump without a byte-order mark, such as windows-1252. Default: the one that the dump declares, or UTF-8.")
     private @Nullable Charset encoding;
 
     @Option(
@@ -327,7 +327,7 @@ final class ImportCommand implements Callable<Integer> {
             throw SeveralSources.notAlone(file.toString());
         }
         try (InputStream in = new BufferedInputStream(TextFile.bytes(file))) {
-            if (DumpMarks.begins(in)) { // from a pipe
+            if (DumpMarks.begins(in, encoding)) { // from a pipe
                 throw SeveralSources.notAlone(file.toString());
             }
             return source.read(in, !noColumns, streams);
@@ -362,9 +362,10 @@ final class ImportCommand implements Callable<Integer> {
         }
 
         try (InputStream in = new BufferedInputStream(TextFile.bytes(file))) {
-            if (DumpMarks.begins(in)) { // from a pipe
+            if (DumpMarks.begins(in, encoding)) { // from a pipe
                 return load(
-                        DumpMarks.spool(TextFile.buffered(in, file.toString()), file.toString()),
+                        DumpMarks.spool(
+                                TextFile.buffered(in, file.toString(), encoding), file.toString()),
                         null,
                         file.toString());
             }

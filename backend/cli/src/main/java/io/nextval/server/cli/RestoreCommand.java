@@ -213,7 +213,7 @@ final class RestoreCommand implements Callable<Integer> {
         if (Files.isRegularFile(from)) {
             return from;
         }
-        try (BufferedReader in = TextFile.buffered(TextFile.bytes(from), from.toString())) {
+        try (BufferedReader in = TextFile.open(from)) {
             return DumpMarks.spool(in, from.toString());
         }
     }

@@ -76,7 +76,7 @@ final class SqlCommand implements Callable<Integer> {
             names = "--encoding",
             paramLabel = "NAME",
             description =
-                    "Encoding of files that are not UTF-8 or UTF-16, such as" + " windows-1252.")
+                    "Encoding of files without a byte-order mark, such as windows-1252. Default: UTF-8.")
     private @Nullable Charset encoding;
 
     @Option(

@@ -3,16 +3,18 @@ package io.nextval.server.cli.backup;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.text.TextFile;
 
+import org.apache.commons.io.IOUtils;
 import org.jspecify.annotations.Nullable;
 
 import java.io.BufferedReader;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.RandomAccessFile;
 import java.io.Reader;
+import java.io.SequenceInputStream;
 import java.io.Writer;
 import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -52,9 +54,6 @@ public final class DumpMarks {
     /** No mark is longer, in any encoding. */
     private static final int BYTES_MAX = 512;
 
-    /** The maximum length of a byte order mark, which an editor may add. */
-    private static final int ORDER_MARK_BYTES_MAX = 3;
-
     private DumpMarks() {}
 
     /**
@@ -68,11 +67,12 @@ public final class DumpMarks {
 
     private static boolean check(Path path, String name, @Nullable Charset encoding)
             throws IOException {
-        String head;
+        byte[] first;
         try (InputStream in = TextFile.bytes(path)) {
-            head = ascii(in.readNBytes(BYTES_MAX));
+            first = in.readNBytes(BYTES_MAX);
         }
-        String end = ascii(tail(path)).stripTrailing();
+        String head = text(first, new byte[0], encoding);
+        String end = text(first, tail(path), encoding).stripTrailing();
         String last = end.substring(end.lastIndexOf('\n') + 1);
         boolean hasChecksum = last.startsWith(LAST) && last.contains(CHECKSUM);
         if (!begins(head) && !hasChecksum) {
@@ -96,8 +96,7 @@ public final class DumpMarks {
     }
 
     private static boolean begins(String head) {
-        int at = head.indexOf(FIRST);
-        return at >= 0 && at <= ORDER_MARK_BYTES_MAX;
+        return head.stripLeading().startsWith(FIRST);
     }
 
     /** Returns the checksum of everything before the last line. */
@@ -120,11 +119,11 @@ public final class DumpMarks {
      * Whether a stream begins as a dump does. The stream must support {@code mark}; its position is
      * unchanged.
      */
-    public static boolean begins(InputStream in) throws IOException {
+    public static boolean begins(InputStream in, @Nullable Charset encoding) throws IOException {
         in.mark(BYTES_MAX);
         byte[] head = in.readNBytes(BYTES_MAX);
         in.reset();
-        return begins(ascii(head));
+        return begins(text(head, new byte[0], encoding));
     }
 
     /**
@@ -191,8 +190,12 @@ public final class DumpMarks {
         return Arrays.copyOf(block, kept);
     }
 
-    /** The ASCII characters, in whatever encoding an editor saved the file. */
-    private static String ascii(byte[] bytes) {
-        return new String(bytes, StandardCharsets.ISO_8859_1).replace("\0", "");
+    /** Decodes the first bytes of a file, which have its byte-order mark, and later ones. */
+    private static String text(byte[] first, byte[] later, @Nullable Charset encoding)
+            throws IOException {
+        InputStream bytes =
+                new SequenceInputStream(
+                        new ByteArrayInputStream(first), new ByteArrayInputStream(later));
+        return IOUtils.toString(TextFile.withBytes(bytes, encoding));
     }
 }

@@ -27,7 +27,7 @@ public final class DatabaseOptions {
             names = "--encoding",
             paramLabel = "NAME",
             description =
-                    "Encoding of a CSV file that is not UTF-8 or UTF-16, such as windows-1252.")
+                    "Encoding of a CSV file without a byte-order mark, such as windows-1252. Default: UTF-8.")
     private @Nullable Charset encoding;
 
     /**

@@ -34,11 +34,13 @@ public record Streams(
 
     /** The streams of this process. */
     public static Streams ofProcess() {
+        boolean terminal = Boolean.getBoolean(TERMINAL_PROPERTY);
+        String name = "the standard input";
         return new Streams(
-                TextFile.buffered(System.in, "the standard input"),
+                terminal ? TextFile.typed(System.in, name) : TextFile.buffered(System.in, name),
                 writer(FileDescriptor.out),
                 writer(FileDescriptor.err),
-                Boolean.getBoolean(TERMINAL_PROPERTY),
+                terminal,
                 Boolean.getBoolean(TERMINAL_PROPERTY + ".out"),
                 Boolean.getBoolean(TERMINAL_PROPERTY + ".err"));
     }

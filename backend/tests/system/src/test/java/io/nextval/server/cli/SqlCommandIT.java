@@ -146,7 +146,7 @@ final class SqlCommandIT {
         assertThat(run("", "-f", file.toString())).isEqualTo(2);
         assertThat(out.toString()).isEmpty();
         assertThat(err.toString())
-                .startsWith("nextval: " + file + ", line 2: the byte E9 is not valid UTF-8")
+                .startsWith("nextval: " + file + ", line 2, has bytes that are not valid")
                 .contains("--encoding windows-1252");
         String[] told = {"--encoding=windows-1252", "--format=csv", "-f", file.toString()};
         assertThat(run("", told)).isZero();

@@ -17,7 +17,7 @@ final class ConfigurationDoc {
             1. A command-line option: `--block_validity 5000`
             2. An environment variable: `NEXTVAL_BLOCK_VALIDITY=5000`
             3. A line in the properties file that `--config` names: `block_validity = 5000`. The file
-               is in UTF-8 or UTF-16. `conf/nextval.properties` in the distribution is a template that
+               is in UTF-8, or in UTF-16 with a byte-order mark. `conf/nextval.properties` in the distribution is a template that
                lists the defaults and allowed values.
 
             In a variable or in the file, a value may be in quotes. Words such as `true` and `scram`

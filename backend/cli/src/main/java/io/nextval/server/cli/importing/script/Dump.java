@@ -28,7 +28,7 @@ public record Dump(Dialect dialect, List<Found> found) {
      * Reads a text to its end.
      *
      * @param name of the file, for errors
-     * @param encoding null to detect it
+     * @param encoding null for the one that the text declares, or else UTF-8
      * @param given the dialect; null to detect it
      * @throws StartupException if the dialect cannot be detected
      */
@@ -127,7 +127,13 @@ public record Dump(Dialect dialect, List<Found> found) {
             throws IOException {
         BufferedInputStream bytes = new BufferedInputStream(in);
         Charset charset = encoding == null ? DeclaredEncoding.of(bytes) : encoding;
-        Characters text = new Characters(TextFile.withBytes(bytes, name, charset));
+        Characters text = new Characters(TextFile.withBytes(bytes, charset));
+        if (text.upcoming(TextFile.NUL_FREE_CHARS).indexOf(0) >= 0) {
+            throw UnreadableTextException.notText(
+                    name,
+                    " If it is a pg_dump archive, convert it to SQL with pg_restore -f dump.sql "
+                            + name);
+        }
         if (text.upcoming(Characters.AHEAD)
                 .stripLeading()
                 .matches("(?s)(<[?!\\w]|\\{\\s*\"|\\[\\s*\\{).*")) {

@@ -4,6 +4,7 @@ import io.nextval.server.cli.importing.script.Dump;
 import io.nextval.server.cli.importing.script.Found;
 import io.nextval.server.cli.importing.script.lexer.Dialect;
 import io.nextval.server.config.StartupException;
+import io.nextval.server.text.TextFile;
 
 import org.jspecify.annotations.Nullable;
 
@@ -18,11 +19,6 @@ import java.util.TreeSet;
 
 /** Reads sequences from a dump, and names them as an import from the live database would. */
 public final class FileSource {
-    /** The reader represents bytes that it cannot decode as characters in this range. */
-    private static final char FIRST_BYTE = '\uDC80';
-
-    private static final char LAST_BYTE = '\uDCFF';
-
     private final Dump dump;
     private final ReadOptions options;
     private final Map<String, IdRange> ranges = new HashMap<>();
@@ -101,11 +97,10 @@ public final class FileSource {
     }
 
     private Finding finding(Found found, String source, String name) {
-        if (name.chars().anyMatch(c -> c >= FIRST_BYTE && c <= LAST_BYTE)) {
-            String readable = name.replaceAll("[\uDC80-\uDCFF]", "?");
+        if (TextFile.hasUndecodable(name)) {
             return new Unreadable(
-                    source.replaceAll("[\uDC80-\uDCFF]", "?"),
-                    readable,
+                    source.replace(TextFile.UNDECODABLE, '?'),
+                    name.replace(TextFile.UNDECODABLE, '?'),
                     "the name is not in UTF-8; use --encoding, such as windows-1252 for Latin-1");
         }
         if (isAmbiguous(found)) {

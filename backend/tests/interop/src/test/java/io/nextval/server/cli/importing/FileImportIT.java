@@ -94,7 +94,7 @@ final class FileImportIT {
         "UTF-8, \uFEFF, ''",
         "UTF-16LE, \uFEFF, ''",
         "UTF-16BE, \uFEFF, ''",
-        "UTF-16LE, '', ''",
+        "UTF-16LE, '', --encoding=UTF-16LE",
         "windows-1252, '', --encoding=windows-1252",
         "windows-1252, 'SET client_encoding = ''WIN1252'';\n', ''"
     })
@@ -117,10 +117,14 @@ final class FileImportIT {
             delimiter = '|',
             quoteCharacter = '^',
             value = {
-                "PGDMP^1 | is a pg_dump archive; convert it to SQL with pg_restore -f dump.sql",
-                "PK\u0003\u0004x | is a zip file; extract it with unzip",
+                "PGDMP\1\16\0\4x | is a pg_dump archive, convert it to SQL with pg_restore -f dump.sql",
+                "PK\3\4\24\0x | is a zip file or compressed, extract it",
+                "S\0E\0T\0 \0x | is UTF-16 without a byte-order mark, or UTF-32, save it as UTF-8",
                 "CREATE SEQUENCE x; SELECT 'open | ends within a string that begins in line 1",
-                "CREATE SEQUENCE \"\u00ff\"; | the name is not in UTF-8; use --encoding",
+                "CREATE SEQUENCE \"\u00ff\"; | has a name in line 1 with bytes that are not valid",
+                "CREATE SEQUENCE s; CREATE TABLE t\u00e4 (id int); | such as --encoding windows-1252",
+                "SELECT setval('\u00ff', 5); | has a name in line 1 with bytes that are not valid",
+                "CREATE SEQUENCE s; SELECT '\u00ff'; -- \u00ff | 1 sequence",
                 "CREATE SEQUENCE \"S\"; | the name in the cluster may be s; specify --dialect",
                 "CREATE SEQUENCE `s`; -- ::regclass | may be from PostgreSQL or from MariaDB",
                 "-- MariaDB dump | lacks the last line of a dump: it may be truncated",
@@ -230,8 +234,7 @@ final class FileImportIT {
         }
         ImportRun run = ImportRun.of(packed.toString(), TO);
         assertThat(run.exitCode()).isEqualTo(2);
-        assertThat(run.err())
-                .contains("is compressed twice; decompress it once with gunzip -k " + packed);
+        assertThat(run.err()).contains(packed + " has a NUL character", "compressed, extract it");
         assertThat(ImportRun.of("/nowhere/a.sql", TO).err())
                 .contains("the file /nowhere/a.sql does not exist; --from takes a file, or a URL");
         assertThat(ImportRun.of(directory.toString(), TO).err()).contains("is a directory");

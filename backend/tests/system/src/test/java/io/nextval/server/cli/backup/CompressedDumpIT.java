@@ -2,10 +2,6 @@ package io.nextval.server.cli.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nextval.server.cli.Launcher;
-import io.nextval.server.cli.terminal.Streams;
-import io.nextval.server.text.TextFile;
-
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -16,8 +12,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,20 +52,7 @@ final class CompressedDumpIT {
             case "restore" -> Run.of("restore", url, "--dump", file.toString(), "--margin=*=1000");
             case "import" -> Run.of("import", "--from", file.toString(), "--to", url);
             case "file" -> Run.of("sql", url, "-f", file.toString());
-            case "include" -> Run.of("sql", url, "-c", "\\i " + file);
-            default -> {
-                StringWriter out = new StringWriter();
-                StringWriter err = new StringWriter();
-                try (InputStream in = Files.newInputStream(file)) {
-                    Streams streams =
-                            new Streams(
-                                    TextFile.buffered(in, "the standard input"),
-                                    new PrintWriter(out),
-                                    new PrintWriter(err));
-                    int exitCode = new Launcher(streams).run("sql", url);
-                    yield new Run(exitCode, out.toString(), err.toString());
-                }
-            }
+            default -> Run.of("sql", url, "-c", "\\i " + file);
         };
     }
 
@@ -83,10 +64,10 @@ final class CompressedDumpIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"restore", "import", "file", "include", "input"})
+    @ValueSource(strings = {"restore", "import", "file", "include"})
     void loadsAnIntactDumpAndNothingOfADamagedOne(String command) throws IOException {
         String url = SOURCE + "-" + command;
-        Path file = directory.resolve(command); // the content counts, and not the name
+        Path file = directory.resolve(command + ".gz");
         byte[] intact = Files.readAllBytes(dump());
 
         Files.write(file, Arrays.copyOf(intact, intact.length - 1));

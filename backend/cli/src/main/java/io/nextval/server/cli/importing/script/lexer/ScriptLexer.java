@@ -1,5 +1,6 @@
 package io.nextval.server.cli.importing.script.lexer;
 
+import io.nextval.server.text.TextFile;
 import io.nextval.server.text.UnreadableTextException;
 
 import org.jspecify.annotations.Nullable;
@@ -316,6 +317,14 @@ public class ScriptLexer {
             word(fresh && !procedural, first);
         } else {
             symbol();
+        }
+        // Two such names may look alike, and the rows of one table would count for the other.
+        if (isName() && !isString() && TextFile.hasUndecodable(text)) {
+            throw refusal(
+                    "has a name in line "
+                            + line.number()
+                            + " with bytes that are not valid in the expected encoding; specify"
+                            + " its encoding, such as --encoding windows-1252");
         }
         if (!fresh && kind != Kind.END && depth == 0) {
             checkForStart(first);
