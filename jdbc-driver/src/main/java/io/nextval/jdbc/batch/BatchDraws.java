@@ -177,7 +177,12 @@ public final class BatchDraws {
         }
     }
 
-    /** Adds what some rows want; where their values begin among those of each sequence. */
+    /**
+     * Adds the draws of these rows to the number of values that the batch will request.
+     *
+     * @return for each sequence of the statement, the index of the rows' first value among all
+     *     values that the batch draws from it
+     */
     private long[] want(Evaluation evaluation, long rows) throws SQLException {
         PreparedProgram program = evaluation.program();
         long[] firsts = new long[program.sequences().size()];
