@@ -2,9 +2,9 @@ package io.nextval.server.cli;
 
 import io.nextval.server.cli.backup.ClusterDump;
 import io.nextval.server.cli.backup.DumpMargin;
-import io.nextval.server.cli.backup.PrivateFile;
 import io.nextval.server.cli.backup.live.RenamedException;
 import io.nextval.server.cli.backup.position.MarginRule;
+import io.nextval.server.cli.files.PrivateFile;
 import io.nextval.server.cli.options.ConnectionOptions;
 import io.nextval.server.cli.options.PasswordOptions;
 import io.nextval.server.cli.terminal.Streams;

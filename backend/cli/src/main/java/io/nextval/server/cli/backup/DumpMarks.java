@@ -43,10 +43,6 @@ public final class DumpMarks {
     public static final String LOST_KEYS =
             "If clients use idempotency keys, load them from the application's table with nextval reconcile before the clients resume. An idempotency key that was first used after %s is unknown here, and would get a new number: see docs/reference/disasters.md#reconcile.";
 
-    /** What a restore or recovery adds if it has set NEW COUNTERS SKIP. */
-    public static final String NEW_COUNTERS =
-            "Set the counters that are in use, and then run ALTER SEQUENCE name NEW COUNTERS SKIP 0. A series or period that was first used after %s is unknown here, and would start again at its first number. To prevent that, every new counter skips the margin until you run that statement, also the counters of future periods. The column new_counters_skip of nextval.sequences shows the sequences: see docs/reference/disasters.md#the-margin-of-counters.";
-
     /** The message for loading a dump whose margin is {@link DumpMargin.Kind#INCOMPLETE}. */
     public static final String ADDED_MARGIN =
             "The statements of this dump of an earlier release skip too few values, so the load gives sequences of ids the default margin, usually a distance of ten million: see docs/reference/disasters.md#the-margin.";

@@ -1,6 +1,7 @@
 package io.nextval.server.cli.console;
 
 import io.nextval.server.cli.backup.DumpMarks;
+import io.nextval.server.cli.terminal.ProgressBar;
 import io.nextval.server.cli.terminal.Streams;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.text.TextFile;

@@ -2,6 +2,7 @@ package io.nextval.server.cli.console;
 
 import io.nextval.server.cli.backup.DumpMarks;
 import io.nextval.server.cli.backup.DumpedAccess;
+import io.nextval.server.cli.backup.position.MarginRule;
 import io.nextval.server.cli.importing.script.lexer.Dialect;
 
 import org.jspecify.annotations.Nullable;
@@ -130,7 +131,7 @@ public final class ScriptRun {
             output.printError("NOTICE:  " + DumpMarks.LOST_KEYS.formatted("this dump was taken"));
             if (countersSkip) {
                 output.printError(
-                        "NOTICE:  " + DumpMarks.NEW_COUNTERS.formatted("this dump was taken"));
+                        "NOTICE:  " + MarginRule.NEW_COUNTERS.formatted("this dump was taken"));
             }
         }
         return !ended;

@@ -1,7 +1,6 @@
 package io.nextval.server.cli.ids;
 
 import io.nextval.server.cli.connect.SourceDatabase;
-import io.nextval.server.cli.importing.source.ColumnRange;
 import io.nextval.server.cli.tables.PrimaryCheck;
 import io.nextval.server.cli.tables.SettingsFile;
 import io.nextval.server.config.StartupException;

@@ -1,7 +1,5 @@
 package io.nextval.server.cli.ids;
 
-import io.nextval.server.cli.importing.source.ColumnRange;
-
 import org.jspecify.annotations.Nullable;
 
 import java.math.BigInteger;

@@ -1,6 +1,6 @@
 package io.nextval.server.cli.importing;
 
-import io.nextval.server.cli.importing.source.ColumnRange;
+import io.nextval.server.cli.ids.ColumnRange;
 import io.nextval.server.cli.importing.source.SourceSequence;
 
 import java.math.BigInteger;

@@ -1,6 +1,6 @@
 package io.nextval.server.cli.importing;
 
-import io.nextval.server.cli.backup.DumpMarks;
+import io.nextval.server.cli.backup.position.MarginRule;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +33,7 @@ public final class Remarks {
         if (!dryRun && Importer.skipsInNewCounters(outcomes)) {
             lines.add(
                     "Action is needed after the cut-over, or every new counter begins with a gap. "
-                            + DumpMarks.NEW_COUNTERS.formatted("the source was read"));
+                            + MarginRule.NEW_COUNTERS.formatted("the source was read"));
         }
         lines.add(Steps.advice(outcomes));
         lines.add(countersRun ? ColumnAdvice.of(outcomes) : "");

@@ -8,7 +8,7 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.CREATE_NEW;
 
 import io.nextval.server.auditreport.Counts;
-import io.nextval.server.cli.backup.PrivateFile;
+import io.nextval.server.cli.files.PrivateFile;
 import io.nextval.server.cli.importing.Caps;
 import io.nextval.server.cli.terminal.Streams;
 

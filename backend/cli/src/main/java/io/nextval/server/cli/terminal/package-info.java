@@ -1,4 +1,7 @@
-/** The standard input, output and error of a command, and whether each is a terminal. */
+/**
+ * The standard input, output and error of a command, and whether each is a terminal, and a progress
+ * bar.
+ */
 @NullMarked
 package io.nextval.server.cli.terminal;
 

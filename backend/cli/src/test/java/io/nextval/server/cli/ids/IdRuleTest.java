@@ -2,7 +2,6 @@ package io.nextval.server.cli.ids;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nextval.server.cli.importing.source.ColumnRange;
 import io.nextval.sql.Parser;
 import io.nextval.sql.error.SqlException;
 import io.nextval.sql.model.SequenceDefinition;

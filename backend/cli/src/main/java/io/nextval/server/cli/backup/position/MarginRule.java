@@ -28,6 +28,9 @@ import java.util.function.Predicate;
  */
 public record MarginRule(
         @Nullable Long chosen, Map<QualifiedName, Long> chosenFor, boolean lostRows) {
+    /** What a restore or recovery adds if it has set NEW COUNTERS SKIP. */
+    public static final String NEW_COUNTERS =
+            "Set the counters that are in use, and then run ALTER SEQUENCE name NEW COUNTERS SKIP 0. A series or period that was first used after %s is unknown here, and would start again at its first number. To prevent that, every new counter skips the margin until you run that statement, also the counters of future periods. The column new_counters_skip of nextval.sequences shows the sequences: see docs/reference/disasters.md#the-margin-of-counters.";
 
     public static final MarginRule DEFAULT = new MarginRule(null, Map.of(), false);
     public static final long VALUES_MIN = 1_000;

@@ -1,6 +1,5 @@
 package io.nextval.server.cli.documents.merge;
 
-import io.nextval.server.cli.backup.DumpMarks;
 import io.nextval.server.cli.backup.position.Margin;
 import io.nextval.server.cli.backup.position.MarginRule;
 import io.nextval.server.cli.backup.position.Position;
@@ -176,7 +175,7 @@ public final class RestoreVerdict {
         require(
                 lostRows
                         ? "Decide when to end NEW COUNTERS SKIP. Until then, every new series and period skips the margin, because the lost rows may have used it, so next year does not begin at 1; see docs/reference/disasters.md#the-margin-of-counters"
-                        : DumpMarks.NEW_COUNTERS.formatted(lastKnown));
+                        : MarginRule.NEW_COUNTERS.formatted(lastKnown));
     }
 
     /**

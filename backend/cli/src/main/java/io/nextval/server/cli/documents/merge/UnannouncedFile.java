@@ -2,8 +2,8 @@ package io.nextval.server.cli.documents.merge;
 
 import de.siegmar.fastcsv.writer.CsvWriter;
 
-import io.nextval.server.cli.backup.PrivateFile;
 import io.nextval.server.cli.documents.NumberedDocument;
+import io.nextval.server.cli.files.PrivateFile;
 import io.nextval.server.cli.spill.Codec;
 import io.nextval.server.cli.spill.SpillFile;
 import io.nextval.server.text.CsvText;

@@ -1,5 +1,6 @@
 package io.nextval.server.cli.importing.source;
 
+import io.nextval.server.cli.ids.ColumnRange;
 import io.nextval.server.cli.importing.script.Dump;
 import io.nextval.server.cli.importing.script.Found;
 import io.nextval.server.cli.importing.script.lexer.Dialect;

@@ -1,10 +1,10 @@
 package io.nextval.server.cli.importing.source;
 
 import io.nextval.server.cli.connect.ShownUrl;
-import io.nextval.server.cli.console.ProgressBar;
 import io.nextval.server.cli.importing.migrations.MigrationFolder;
 import io.nextval.server.cli.importing.script.Dump;
 import io.nextval.server.cli.importing.script.lexer.Dialect;
+import io.nextval.server.cli.terminal.ProgressBar;
 import io.nextval.server.cli.terminal.Streams;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.text.TextFile;

@@ -1,5 +1,7 @@
 package io.nextval.server.cli.importing.source;
 
+import io.nextval.server.cli.ids.ColumnRange;
+
 import org.jspecify.annotations.Nullable;
 
 import java.math.BigInteger;

@@ -1,4 +1,4 @@
-package io.nextval.server.cli.backup;
+package io.nextval.server.cli.files;
 
 import java.io.BufferedWriter;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package io.nextval.server.cli.console;
+package io.nextval.server.cli.terminal;
 
 import java.io.PrintWriter;
 import java.util.Locale;

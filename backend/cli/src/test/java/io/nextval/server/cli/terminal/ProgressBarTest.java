@@ -1,4 +1,4 @@
-package io.nextval.server.cli.console;
+package io.nextval.server.cli.terminal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.nextval.server.cli.importing.source;
+package io.nextval.server.cli.ids;
 
 import java.math.BigInteger;
 import java.util.regex.Matcher;
@@ -34,7 +34,7 @@ public record ColumnRange(String column, BigInteger least, BigInteger greatest) 
         return new ColumnRange(column, least, least.add(count).subtract(BigInteger.ONE));
     }
 
-    boolean contains(BigInteger value) {
+    public boolean contains(BigInteger value) {
         return least.compareTo(value) <= 0 && value.compareTo(greatest) <= 0;
     }
 
