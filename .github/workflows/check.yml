@@ -26,7 +26,7 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with:
-          fetch-depth: 0 # the tests build the earlier releases from the history
+          fetch-depth: 0 # the tests build the previous release from the history
           persist-credentials: false
       - uses: actions/setup-java@v5
         with:

@@ -19,16 +19,17 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Compares the throughput of this version with those of the two newest releases in {@code
+ * Compares the throughput of this version with that of the previous release in {@code
  * -Dnextval.released}. Each version has three nodes and uses its own driver.
  *
- * <p>The speed of a shared machine drifts within a minute by more than the versions differ. So all
- * clusters keep running and take short turns, in the order A B C C B A, which cancels a steady
- * drift. Each such round gives one ratio for each release.
+ * <p>The speed of a shared machine drifts within a minute by more than the versions differ. So both
+ * clusters keep running and take short turns, in the order A B B A, which cancels a steady drift.
+ * Each such round gives one ratio.
  */
 @Timeout(value = 60, unit = TimeUnit.MINUTES)
 final class ReleaseRateBench {
@@ -46,22 +47,19 @@ final class ReleaseRateBench {
     @RegisterExtension final Clusters clusters = new Clusters();
 
     @Test
-    void thisVersionBesideTheLastReleases() throws Exception {
-        List<Distribution> releases = Distribution.releases();
-        assumeTrue(releases.size() > 1, "no released version in -Dnextval.released");
+    void thisVersionBesideThePreviousRelease() throws Exception {
+        Optional<Distribution> release = Distribution.released();
+        assumeTrue(release.isPresent(), "no released version in -Dnextval.released");
         Calibration first = Calibration.measure(clusters.newDirectory());
         try (Version current = new Version(Distribution.find());
-                Version last = new Version(releases.get(releases.size() - 1));
-                Version earlier = new Version(releases.get(releases.size() - 2))) {
-            List<Version> versions = List.of(current, last, earlier);
+                Version last = new Version(release.get())) {
+            List<Version> versions = List.of(current, last);
             for (Callers load : LOADS) {
                 for (Version version : versions) {
                     version.run(load, WARM_UP);
                 }
             }
-            System.out.printf(
-                    "| callers | sequences | this version | against %s | against %s |%n",
-                    last.name, earlier.name);
+            System.out.printf("| callers | sequences | this version | against %s |%n", last.name);
             for (Callers load : LOADS) {
                 compare(load, versions);
             }
@@ -85,12 +83,8 @@ final class ReleaseRateBench {
             }
         }
         System.out.printf(
-                "| %d | %,d | %,.0f | %s | %s |%n",
-                load.count(),
-                load.tenants(),
-                mean(rates[0]),
-                ratio(rates[0], rates[1]),
-                ratio(rates[0], rates[2]));
+                "| %d | %,d | %,.0f | %s |%n",
+                load.count(), load.tenants(), mean(rates[0]), ratio(rates[0], rates[1]));
     }
 
     /** The geometric mean of the ratios, and the range of two standard errors around it. */

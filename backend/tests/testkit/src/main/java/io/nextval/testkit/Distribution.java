@@ -48,7 +48,7 @@ public final class Distribution {
 
     private Distribution(Path directory, boolean tested) {
         this.directory = directory;
-        // The releases start too few nodes to repay a training run.
+        // The previous release starts too few nodes to repay a training run.
         this.classArchive = tested ? ClassArchive.shipped(directory) : List.of();
         this.aotCache = tested ? ClassArchive.aheadOfTime(directory, mainJar()) : List.of();
     }
@@ -61,61 +61,15 @@ public final class Distribution {
         return found;
     }
 
-    /**
-     * The released versions: the directories in the system property {@code nextval.released},
-     * oldest first, separated by commas.
-     */
-    public static List<Distribution> releases() {
-        return releasedDirectories().map(Distribution::release).toList();
-    }
-
-    /** The oldest of the {@link #releases}, for tests of a node that lacks later features. */
-    public static Optional<Distribution> firstRelease() {
-        return releasedDirectories().findFirst().map(Distribution::release);
-    }
-
-    /**
-     * Release 5b4221f3, for tests of what only it does: it has learners but three voters per group,
-     * accounts but no memory budget, and a driver for wire protocol 4.
-     */
-    public static Optional<Distribution> secondRelease() {
-        return releasedDirectories().skip(1).findFirst().map(Distribution::release);
-    }
-
-    /** Release 0.3.0, the last one whose nodes cannot read a protected sequence. */
-    public static Optional<Distribution> releaseWithoutProtection() {
-        return releasedDirectories()
-                .filter(directory -> directory.endsWith("nextval-0.3.0"))
-                .findFirst()
-                .map(Distribution::release);
-    }
-
-    /** Release 0.4.0, the last one whose nodes cannot store summaries of accounts. */
-    public static Optional<Distribution> releaseWithoutSummaries() {
-        return releasedDirectories()
-                .filter(directory -> directory.endsWith("nextval-0.4.0"))
-                .findFirst()
-                .map(Distribution::release);
-    }
-
-    /** The newest of the {@link #releases}. */
+    /** The previous release: the directory in the system property {@code nextval.released}. */
     public static Optional<Distribution> released() {
-        return releasedDirectories().reduce((older, newer) -> newer).map(Distribution::release);
-    }
-
-    private static Stream<Path> releasedDirectories() {
-        return Stream.of(System.getProperty(RELEASED, "").split(",", -1))
-                .filter(directory -> !directory.isEmpty())
-                .map(Path::of);
+        String given = System.getProperty(RELEASED, "");
+        return given.isEmpty() ? Optional.empty() : Optional.of(at(Path.of(given), false));
     }
 
     private static Path given() {
         String given = System.getProperty(PROPERTY, "");
         return given.isEmpty() ? built() : Path.of(given);
-    }
-
-    private static Distribution release(Path directory) {
-        return at(directory, false);
     }
 
     private static Distribution at(Path directory, boolean tested) {
@@ -178,18 +132,16 @@ public final class Distribution {
         return command;
     }
 
-    /** Its manifest names the other jars. Version 0.1.0 has the commands in the server jar. */
+    /** Its manifest names the other jars. */
     private Path mainJar() {
-        return findJar("nextval-cli-").orElseGet(() -> jar("nextval-server-"));
+        return jar("nextval-cli-");
     }
 
     private Path jar(String name) {
-        return findJar(name).orElseThrow();
-    }
-
-    private Optional<Path> findJar(String name) {
         try (Stream<Path> jars = Files.list(directory.resolve("lib"))) {
-            return jars.filter(jar -> jar.getFileName().toString().startsWith(name)).findFirst();
+            return jars.filter(jar -> jar.getFileName().toString().startsWith(name))
+                    .findFirst()
+                    .orElseThrow();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

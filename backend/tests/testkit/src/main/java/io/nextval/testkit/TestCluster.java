@@ -103,11 +103,6 @@ public final class TestCluster implements AutoCloseable {
 
     /** As {@link #join}, but the caller starts the node. */
     public NodeProcess prepareJoin(NodeAddress address) {
-        return prepareJoin(distribution, address);
-    }
-
-    /** The same for a node of another version. */
-    public NodeProcess prepareJoin(Distribution version, NodeAddress address) {
         nodes.removeIf(node -> node.id().equals(address.id()));
         String others =
                 nodes.stream()
@@ -118,7 +113,7 @@ public final class TestCluster implements AutoCloseable {
         arguments.addAll(List.of("--join", others));
         arguments.addAll(options);
         NodeProcess node =
-                new NodeProcess(address, version.command(properties, arguments), directory);
+                new NodeProcess(address, distribution.command(properties, arguments), directory);
         nodes.add(node);
         nodes.sort(Comparator.comparing(NodeProcess::id));
         return node;

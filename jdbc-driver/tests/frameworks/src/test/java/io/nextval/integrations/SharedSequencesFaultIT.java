@@ -3,10 +3,8 @@ package io.nextval.integrations;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.nextval.testkit.Clusters;
-import io.nextval.testkit.Distribution;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.TestCluster;
 
@@ -20,46 +18,15 @@ import java.sql.DriverManager;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 
-/** The protection of sequences beside earlier releases, and during a short outage. */
+/** The protection of sequences beside the labels of earlier drivers, and during a short outage. */
 @Timeout(240)
 @Tag("nightly")
 final class SharedSequencesFaultIT {
     @RegisterExtension static final Postgres POSTGRES = new Postgres("shared_fault");
     @RegisterExtension final Clusters clusters = new Clusters();
-
-    @Test
-    void sequencesAreProtectedOnceAllNodesSupportIt() throws Exception {
-        Optional<Distribution> released = Distribution.firstRelease();
-        assumeTrue(released.isPresent(), "no released version in -Dnextval.released");
-        TestCluster cluster = clusters.prepare(3);
-        cluster.nodes().forEach(node -> cluster.install(released.get(), node));
-        cluster.restartAll();
-        upgrade(cluster, cluster.node("n1"));
-        upgrade(cluster, cluster.node("n2"));
-        String hosts = cluster.url().replace("jdbc:nextval://", "").replace("/public", "");
-        String url = POSTGRES.wrappedUrl(hosts, "orders");
-        Sql.execute(url, "CREATE SEQUENCE orders");
-        assertThat(Sql.numbers(url, "SELECT nextval('orders')")).containsExactly(1L);
-        assertThatThrownBy(() -> Sql.execute(url, "DROP SEQUENCE orders"))
-                .hasFieldOrPropertyWithValue("SQLState", "0AX00")
-                .hasMessageContaining("cannot check whether it has issued numbers");
-        assertThat(Sql.numbers(url, "SELECT nextval('orders')")).containsExactly(2L);
-
-        upgrade(cluster, cluster.node("n3"));
-        TestCluster.onceAllAreSeen(
-                () -> {
-                    Sql.execute(
-                            url, "CREATE SEQUENCE IF NOT EXISTS orders", "DROP SEQUENCE orders");
-                    return true;
-                });
-        assertThat(Sql.numbers(url, "SELECT nextval('orders')"))
-                .as("the DROP was skipped")
-                .containsExactly(3L);
-    }
 
     @Test
     void theLabelOfAnEarlierDriverProvesNothingAndAnOutageEndsNoCheck() throws Exception {
@@ -100,12 +67,5 @@ final class SharedSequencesFaultIT {
     private static boolean awaitsQuorum(Thread thread) {
         return Stream.of(thread.getStackTrace())
                 .anyMatch(frame -> frame.getMethodName().equals("awaitQuorum"));
-    }
-
-    private static void upgrade(TestCluster cluster, NodeProcess node) {
-        node.terminate();
-        cluster.install(Distribution.find(), node);
-        cluster.restart(node);
-        cluster.awaitLeaders();
     }
 }

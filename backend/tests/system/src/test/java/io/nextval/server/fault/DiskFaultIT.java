@@ -115,7 +115,7 @@ class DiskFaultIT {
         prefer(cluster, sick);
         await().atMost(PATIENCE).until(() -> leadAllGroups(cluster, List.of(sick)));
         Driver current = DriverManager.getDriver(cluster.url());
-        Driver released = Distribution.secondRelease().map(Distribution::driver).orElse(current);
+        Driver released = Distribution.released().map(Distribution::driver).orElse(current);
         try (Connection one = current.connect(cluster.url(), new Properties());
                 Connection other = released.connect(cluster.url(), new Properties())) {
             assertThat(List.of(next(one), next(other))).containsExactly(1L, 2L);

@@ -2,10 +2,8 @@ package io.nextval.server.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.nextval.testkit.Clusters;
-import io.nextval.testkit.Distribution;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.Seed;
 import io.nextval.testkit.Size;
@@ -24,10 +22,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** Five nodes tolerate two failures by default, in a new cluster and in an upgraded one. */
+/** Five nodes tolerate two failures by default. */
 @Timeout(400)
 @Tag("thorough")
 @Tag("nightly")
@@ -72,42 +69,5 @@ class FiveNodesFaultIT {
                 .untilAsserted(() -> Sql.execute(cluster.url(), "ALTER CLUSTER REMOVE NODE n3"));
         Voters.awaitEach(
                 cluster, group -> assertThat(group.members()).containsExactly("n1", "n4", "n5"));
-    }
-
-    @Test
-    void anUpgradedClusterGetsFiveVotersOnceItsLastNodeIsUpgraded() throws SQLException {
-        Optional<Distribution> released = Distribution.secondRelease();
-        assumeTrue(released.isPresent(), "no released version in -Dnextval.released");
-        TestCluster cluster = clusters.prepare(5, "-Dnextval.raft.groups=2");
-        cluster.nodes().forEach(node -> cluster.install(released.get(), node));
-        cluster.restartAll();
-        Sql.execute(cluster.url(), "CREATE SEQUENCE orders");
-        assertThat(Sql.next(cluster.url(), "orders")).isEqualTo(1);
-        Voters.awaitCount(cluster, 3);
-
-        cluster.nodes().subList(0, 4).forEach(node -> upgrade(cluster, node));
-        await("the voters stay as they are while an older node runs")
-                .during(Duration.ofSeconds(5))
-                .atMost(Duration.ofSeconds(30))
-                .untilAsserted(
-                        () ->
-                                assertThat(Voters.groups(cluster.node("n1")))
-                                        .hasSize(2)
-                                        .allMatch(group -> group.members().size() == 3));
-        cluster.awaitOtherLeader(0, cluster.node("n5"));
-        assertThat(Sql.failure(cluster.url(), "ALTER CLUSTER SET REPLICAS 3").getSQLState())
-                .isEqualTo("NV007");
-
-        upgrade(cluster, cluster.node("n5"));
-        Voters.awaitCount(cluster, 5);
-        cluster.killTogether(cluster.nodes().subList(1, 3));
-        cluster.awaitLeaders();
-        assertThat(Sql.next(cluster.url(), "orders")).isEqualTo(2);
-    }
-
-    private static void upgrade(TestCluster cluster, NodeProcess node) {
-        node.terminate();
-        cluster.install(Distribution.find(), node);
-        cluster.restart(node);
     }
 }

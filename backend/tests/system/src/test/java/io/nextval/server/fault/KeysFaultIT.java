@@ -1,14 +1,11 @@
 package io.nextval.server.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import static java.util.Objects.requireNonNull;
 
 import io.nextval.testkit.ClusterPool;
 import io.nextval.testkit.Clusters;
-import io.nextval.testkit.Distribution;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.Size;
 import io.nextval.testkit.Sql;
@@ -20,7 +17,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 import java.sql.Connection;
-import java.sql.Driver;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -29,8 +25,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Properties;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -119,39 +113,5 @@ class KeysFaultIT {
                 return row.getLong(1);
             }
         }
-    }
-
-    @Test
-    @Tag("nightly")
-    void keysAreRefusedWithAnOlderNodeAndWorkWithTheOlderDriverAfterTheUpgrade() throws Exception {
-        Optional<Distribution> given = Distribution.firstRelease();
-        assumeTrue(given.isPresent(), "no released version in -Dnextval.released");
-        Distribution released = given.get();
-        TestCluster cluster = clusters.prepare(3);
-        cluster.nodes().forEach(node -> cluster.install(released, node));
-        cluster.restartAll();
-        for (NodeProcess node : cluster.nodes().subList(0, 2)) {
-            upgrade(cluster, node);
-        }
-        NodeProcess older = cluster.nodes().get(2);
-        Sql.execute(cluster.url(), "CREATE SEQUENCE bills");
-        try (Connection connection = DriverManager.getConnection(cluster.url())) {
-            assertThatThrownBy(() -> number(connection, "a")).isInstanceOf(SQLException.class);
-        }
-        assertThat(Sql.next(cluster.url(), "bills")).isEqualTo(1);
-
-        upgrade(cluster, older);
-        Driver driver = released.driver();
-        try (Connection connection = driver.connect(cluster.url(), new Properties())) {
-            assertThat(TestCluster.onceAllAreSeen(() -> number(connection, "a"))).isEqualTo(2);
-            assertThat(number(connection, "b")).isEqualTo(3);
-            assertThat(number(connection, "a")).isEqualTo(2);
-        }
-    }
-
-    private static void upgrade(TestCluster cluster, NodeProcess node) {
-        node.terminate();
-        cluster.install(Distribution.find(), node);
-        cluster.restart(node);
     }
 }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.nextval.testkit.Clusters;
-import io.nextval.testkit.Distribution;
 import io.nextval.testkit.Health;
 import io.nextval.testkit.NodeAddress;
 import io.nextval.testkit.NodeProcess;
@@ -12,7 +11,6 @@ import io.nextval.testkit.Seed;
 import io.nextval.testkit.Sql;
 import io.nextval.testkit.TestCluster;
 
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -230,31 +228,6 @@ class MemoryFaultIT {
 
         small.kill();
         awaitBudget(first, 100 * MIB, 140 * MIB);
-    }
-
-    /** The dead node may come back in the released version, which could not read a budget. */
-    @Test
-    @Tag("nightly")
-    void aDeadNodeOfAnOlderVersionDoesNotLeaveTheOthersUnprotected() throws Exception {
-        Assumptions.assumeTrue(
-                Distribution.secondRelease().isPresent(),
-                "no released version in -Dnextval.released");
-        TestCluster cluster = clusters.prepare(3, SMALL_HEAP, Clusters.BUSY_NODES, CRASH);
-        NodeProcess old = cluster.node("n3");
-        cluster.install(Distribution.secondRelease().orElseThrow(), old);
-        cluster.restartAll();
-        String url = cluster.url();
-        Sql.execute(url, "CREATE SEQUENCE plain");
-        await().atMost(LIMIT)
-                .ignoreExceptions()
-                .until(() -> run(url, "CREATE SEQUENCE invoices WITH ACCOUNTS"));
-        old.kill();
-
-        assertThat(fill(url, "invoices").getSQLState()).isEqualTo("54000");
-        assertThat(Sql.next(url, "plain")).isEqualTo(1);
-        assertThat(cluster.node("n1").log() + cluster.node("n2").log())
-                .doesNotContain("from a smallest heap");
-        assertThat(cluster.node("n1").alive() && cluster.node("n2").alive()).isTrue();
     }
 
     private static void awaitBudget(NodeProcess node, long least, long most) {

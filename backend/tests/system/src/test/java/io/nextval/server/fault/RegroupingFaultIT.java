@@ -64,11 +64,10 @@ class RegroupingFaultIT {
 
     @Test
     void slotsAndLeadersFollowOneThreeFiveAndThreeNodes() throws SQLException {
-        Optional<Distribution> older = Distribution.secondRelease();
+        Optional<Distribution> older = Distribution.released();
         assumeTrue(older.isPresent(), "no released version in -Dnextval.released");
         List<Driver> drivers = new ArrayList<>();
         drivers.add(older.get().driver());
-        drivers.add(Distribution.released().orElseThrow().driver());
         TestCluster cluster = clusters.start(1);
         // The callers know only the first node, which leaves in the end.
         String url = cluster.url();

@@ -16,8 +16,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,7 +31,9 @@ import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.concurrent.Callable;
 
-/** The driver's reserve of ids with the nodes of each release, and when others move its source. */
+/**
+ * The driver's reserve of ids with a node of the previous release, and when others move its source.
+ */
 @Timeout(180)
 @Tag("thorough")
 @Tag("nightly")
@@ -43,15 +43,9 @@ final class ReserveFaultIT {
 
     @RegisterExtension final Clusters clusters = new Clusters();
 
-    static List<Optional<Distribution>> releases() {
-        List<Optional<Distribution>> all =
-                Distribution.releases().stream().map(Optional::of).toList();
-        return all.isEmpty() ? List.of(Optional.empty()) : all;
-    }
-
-    @ParameterizedTest
-    @MethodSource("releases")
-    void outlastsANodeOfAnEarlierRelease(Optional<Distribution> release) throws SQLException {
+    @Test
+    void outlastsANodeOfThePreviousRelease() throws SQLException {
+        Optional<Distribution> release = Distribution.released();
         assumeTrue(release.isPresent(), "no released version in -Dnextval.released");
         TestCluster cluster = clusters.prepare(1);
         cluster.install(release.get(), cluster.nodes().get(0));

@@ -23,8 +23,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 import java.sql.Driver;
 import java.sql.SQLException;
@@ -35,8 +33,8 @@ import java.util.Properties;
 import java.util.stream.IntStream;
 
 /**
- * Upgrades the nodes from each released version to this one while callers draw numbers. {@code
- * .ci/released} builds the released versions.
+ * Upgrades the nodes from the previous release to this one while callers draw numbers. {@code
+ * .ci/released} builds that release.
  */
 @Timeout(600)
 @Tag("thorough")
@@ -58,24 +56,7 @@ class UpgradeFaultIT {
 
     @Test
     void everyNodeIsUpgradedAndThenReplacesItsDisk() throws SQLException {
-        upgrade(Distribution.released());
-    }
-
-    /** One empty value if there is no such release, so that the report shows a skipped test. */
-    static List<Optional<Distribution>> olderReleases() {
-        List<Optional<Distribution>> all =
-                Distribution.releases().stream().map(Optional::of).toList();
-        return all.size() < 2 ? List.of(Optional.empty()) : all.subList(0, all.size() - 1);
-    }
-
-    @ParameterizedTest
-    @MethodSource("olderReleases")
-    @Tag("nightly")
-    void upgradesFromOlderReleases(Optional<Distribution> given) throws SQLException {
-        upgrade(given);
-    }
-
-    private void upgrade(Optional<Distribution> given) throws SQLException {
+        Optional<Distribution> given = Distribution.released();
         assumeTrue(given.isPresent(), "no released version in -Dnextval.released");
         Distribution released = given.get();
         Distribution latest = Distribution.find();
@@ -105,9 +86,6 @@ class UpgradeFaultIT {
                                 recorder)) {
             change(cluster, first.get(0), latest, "upgraded", workload);
             change(cluster, first.get(1), latest, "upgraded", workload);
-            if (released.directory().getFileName().toString().endsWith("0.1.0")) {
-                assertSeriesAreRefused(cluster.url(first.subList(0, 2)));
-            }
             change(cluster, first.get(0), released, "went back", workload);
             change(cluster, first.get(0), latest, "upgraded", workload);
             change(cluster, first.get(2), latest, "upgraded", workload);
@@ -137,25 +115,6 @@ class UpgradeFaultIT {
         assertThat(report.count(Outcome.FAILED)).isZero();
     }
 
-    @Test
-    @Tag("nightly")
-    void aNodeOfAnOlderReleaseCannotJoin() throws SQLException {
-        Optional<Distribution> release = Distribution.releaseWithoutProtection();
-        assumeTrue(release.isPresent(), "no released version in -Dnextval.released");
-        TestCluster cluster = clusters.start(1);
-        String url = cluster.url();
-        Sql.execute(url, "CREATE SEQUENCE invoices PROTECTED");
-        NodeProcess old =
-                cluster.prepareJoin(
-                        release.get(), NodeAddress.create("n2", clusters.newDirectory()));
-
-        old.start();
-
-        assertThat(old.awaitExit(LIMIT)).isNotZero();
-        assertThat(old.errors()).contains("runs an older release than the cluster");
-        assertThat(Sql.rows(url, "SELECT id FROM nextval.nodes")).containsExactly("n1");
-    }
-
     /** No other voter can confirm the exports of the upgraded coordinator. */
     @Test
     @Tag("nightly")
@@ -181,29 +140,6 @@ class UpgradeFaultIT {
 
         assertThat(IntStream.rangeClosed(0, 6).map(n -> cluster.groupOf("s" + n)).distinct())
                 .hasSizeGreaterThan(1);
-    }
-
-    /** The names cover all groups. Where the older node leads, it reports a syntax error. */
-    private static void assertSeriesAreRefused(String url) {
-        await().atMost(LIMIT)
-                .untilAsserted(
-                        () ->
-                                assertThat(
-                                                IntStream.range(0, 12)
-                                                        .mapToObj(
-                                                                i ->
-                                                                        Sql.failure(
-                                                                                        url,
-                                                                                        CREATE_CODES
-                                                                                                .replace(
-                                                                                                        "codes",
-                                                                                                        "codes"
-                                                                                                                + i))
-                                                                                .getMessage()))
-                                        .anyMatch(
-                                                message ->
-                                                        message.contains(
-                                                                "support it: node n3 runs release")));
     }
 
     /** Each node has loaded the state of the older version at another entry. */

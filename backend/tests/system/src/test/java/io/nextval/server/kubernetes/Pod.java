@@ -71,13 +71,14 @@ final class Pod {
         this.environment.put("NEXTVAL_CONFIG", settings.toString());
     }
 
-    /** The release in the image's tag if {@code nextval.released} has it, otherwise this build. */
+    /** The release in the image's tag if it is the previous one, otherwise this build. */
     private static String distribution(String image) {
         String release = "nextval-" + image.substring(image.lastIndexOf(':') + 1);
-        return Stream.of(System.getProperty("nextval.released", "").split(",", -1))
-                .filter(directory -> Path.of(directory).endsWith(release))
-                .findAny()
-                .orElseGet(() -> Distribution.find().directory().toString());
+        return Distribution.released()
+                .filter(previous -> previous.directory().endsWith(release))
+                .orElseGet(Distribution::find)
+                .directory()
+                .toString();
     }
 
     /** The port on this machine that stands for a container's port. */

@@ -101,7 +101,7 @@ final class RestartIT {
                     "jdbc:nextval://%s,%s/?user=anna&password=new"
                             .formatted(behind.clientAddress(), healthy.clientAddress());
             Sql.execute(url, "CREATE SEQUENCE orders");
-            for (Distribution release : Distribution.releases()) {
+            for (Distribution release : Distribution.released().stream().toList()) {
                 try (Connection connection = release.driver().connect(url, new Properties());
                         Statement statement = connection.createStatement()) {
                     assertThat(statement.execute("SELECT nextval('orders')")).isTrue();

@@ -107,7 +107,7 @@ class PartsTest {
         String text =
                 """
                 KubernetesFaultIT#eachCommandDoesWhatThePageSays
-                UpgradeFaultIT#upgradesFromOlderReleases
+                UpgradeFaultIT#renamesWhileOnlyTheLeaderOfTheCatalogIsUpgraded
                 RandomFaultSoak#theGuaranteesHold
                 PartsTest#aPartRunsEveryCitedTest
                 PartsTest#renamed
@@ -117,7 +117,7 @@ class PartsTest {
         assertThat(outsideTheFirstPart(ROOT, text))
                 .containsExactly(
                         "eachCommandDoesWhatThePageSays: it is in a later part",
-                        "upgradesFromOlderReleases: it is in a later part",
+                        "renamesWhileOnlyTheLeaderOfTheCatalogIsUpgraded: it is in a later part",
                         "renamed: no module that CI builds has it",
                         "write: it is not a test",
                         "measures: CI runs no class of this kind");

@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import static java.util.Objects.requireNonNull;
+
 import io.nextval.testkit.Clusters;
 import io.nextval.testkit.Distribution;
 import io.nextval.testkit.NodeAddress;
 import io.nextval.testkit.NodeProcess;
+import io.nextval.testkit.ReleasedData;
 import io.nextval.testkit.Spread;
 import io.nextval.testkit.Sql;
 import io.nextval.testkit.TestCluster;
@@ -26,6 +29,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The table of state × event. {@link StoredState} asserts the columns: position, options, grants,
@@ -35,6 +39,7 @@ import java.util.Optional;
 @Tag("thorough")
 final class StateTableFaultIT {
     private static final Duration LIMIT = Duration.ofSeconds(90);
+    private static final String STORED_NODE = "node.tar.gz";
 
     @RegisterExtension final Clusters clusters = new Clusters();
 
@@ -43,7 +48,7 @@ final class StateTableFaultIT {
         TestCluster cluster =
                 clusters.start(
                         1, "-Dnextval.raft.snapshotThreshold=50", "-Dnextval.raft.logPreserve=5");
-        StoredState state = new StoredState(cluster.url(), StoredState.Written.COMPLETE);
+        StoredState state = StoredState.create(cluster.url());
 
         cluster.killAll();
         cluster.restartAll();
@@ -126,74 +131,54 @@ final class StateTableFaultIT {
         state.assertKept("import from a cluster", copy + "-cluster", 40, false);
     }
 
-    /** One empty value if there is no such release, so that the report shows a skipped test. */
-    static List<Optional<Distribution>> olderReleases() {
-        List<Optional<Distribution>> all =
-                Distribution.releases().stream().map(Optional::of).toList();
-        return all.size() < 2 ? List.of(Optional.empty()) : all.subList(0, all.size() - 1);
-    }
-
     @Test
     void upgradeCopiesMovesAndRenames() throws Exception {
-        upgrade(Distribution.released(), true);
-    }
-
-    @ParameterizedTest
-    @MethodSource("olderReleases")
-    void theDataOfAnOlderReleaseOpens(Optional<Distribution> release) throws Exception {
-        upgrade(release, false);
-    }
-
-    @ParameterizedTest
-    @MethodSource("olderReleases")
-    @Tag("nightly")
-    void theDataOfAnOlderReleaseIsCopiedMovedAndRenamed(Optional<Distribution> release)
-            throws Exception {
-        upgrade(release, true);
-    }
-
-    private void upgrade(Optional<Distribution> release, boolean allEvents) throws Exception {
+        Optional<Distribution> release = Distribution.released();
         assumeTrue(release.isPresent(), "no released version in -Dnextval.released");
         TestCluster cluster = clusters.prepare(1);
         NodeProcess node = cluster.node("n1");
         cluster.install(release.get(), node);
         cluster.restartAll();
-        StoredState.Written written =
-                lacks(cluster, "number_for('none', 'key')")
-                        ? StoredState.Written.WITHOUT_KEYS
-                        : lacks(cluster, "nextcode('none')")
-                                ? StoredState.Written.WITHOUT_DATES
-                                : StoredState.Written.COMPLETE;
-        StoredState state = new StoredState(cluster.url(), written);
-        // The first release has no dump.
-        if (allEvents && written != StoredState.Written.WITHOUT_KEYS) {
-            assertCopies(
-                    state,
-                    cluster.url(),
-                    "release"
-                            + Distribution.releases().stream()
-                                    .map(Distribution::directory)
-                                    .toList()
-                                    .indexOf(release.get().directory()));
-        }
+        StoredState state = StoredState.create(cluster.url());
+        assertCopies(state, cluster.url(), "released");
 
         node.terminate();
         cluster.install(Distribution.find(), node);
         cluster.restart(node);
         state.assertKept("upgrade", cluster.url());
-        if (allEvents) {
-            assertMovesAndRenames(state, cluster);
-        }
-        if (written != StoredState.Written.COMPLETE) {
-            StoredCounters.create(cluster.url());
-        }
-        StoredCounters.assertKept("counters × upgrade", cluster.url(), 0);
+        assertMovesAndRenames(state, cluster);
     }
 
-    /** A release that lacks a function names it in the error; the others name the sequence. */
-    private static boolean lacks(TestCluster cluster, String call) {
-        String function = call.substring(0, call.indexOf('('));
-        return Sql.failure(cluster.url(), "SELECT " + call).toString().contains(function);
+    static Stream<ReleasedData> olderReleases() {
+        return ReleasedData.all().stream().filter(release -> release.has(STORED_NODE));
+    }
+
+    @ParameterizedTest
+    @MethodSource("olderReleases")
+    void theDataOfAnOlderReleaseOpens(ReleasedData release) throws Exception {
+        Path data = release.unpack(STORED_NODE, clusters.newDirectory()).resolve("n1");
+        StoredState state = StoredState.of(release, data);
+
+        try (LocalNode node = LocalNode.start(data)) {
+            state.assertKept("upgrade", node.url());
+            state.assertCountersWork(node.url());
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("olderReleases")
+    @Tag("nightly")
+    void theDataOfAnOlderReleaseIsCopiedMovedAndRenamed(ReleasedData release) throws Exception {
+        TestCluster cluster = clusters.prepare(1);
+        Path data = cluster.node("n1").address().data();
+        release.unpack(STORED_NODE, requireNonNull(data.getParent()));
+        StoredState state = StoredState.of(release, data);
+        cluster.restartAll();
+
+        state.assertKept("upgrade", cluster.url());
+        assertCopies(state, cluster.url(), release.version());
+        assertMovesAndRenames(state, cluster);
+        state.assertCountersWork(cluster.url());
     }
 
     @Test

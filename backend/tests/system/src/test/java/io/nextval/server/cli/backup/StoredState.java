@@ -2,9 +2,13 @@ package io.nextval.server.cli.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.testkit.ReleasedData;
 import io.nextval.testkit.Sql;
 import io.nextval.testkit.TestCluster;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -15,7 +19,9 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * One example of each kind of state that users store, and what must be seen of it after an event.
@@ -23,7 +29,7 @@ import java.util.Optional;
  */
 public final class StoredState {
     /** What the release could store that wrote the state. */
-    enum Written {
+    private enum Written {
         WITHOUT_KEYS,
         WITHOUT_DATES,
         COMPLETE
@@ -32,40 +38,67 @@ public final class StoredState {
     private static final String ACCOUNTS = " FROM nextval.numbers WHERE sequence_name = 'invoices'";
 
     private final Written written;
-    private final Instant from = Instant.now().truncatedTo(ChronoUnit.MILLIS);
+    private final Instant from;
     private final Instant until;
     private long nextOrder = 20;
 
-    StoredState(String url, Written written) throws SQLException {
+    private StoredState(Written written, Instant from, Instant until) {
         this.written = written;
+        this.from = from;
+        this.until = until;
+    }
+
+    /** Stores the state in a cluster. */
+    static StoredState create(String url) {
+        Instant from = Instant.now().truncatedTo(ChronoUnit.MILLIS);
         run(
                 url,
                 "CREATE USER anna PASSWORD 'hush'",
                 "CREATE SEQUENCE orders AS integer START 10 INCREMENT 5 MAXVALUE 1000000",
                 "SELECT nextval('orders') FROM generate_series(1, 2)",
-                "GRANT USAGE ON SEQUENCE orders TO anna");
-        if (written != Written.WITHOUT_KEYS) {
-            run(
-                    url,
-                    "CREATE SEQUENCE builds KEEP KEYS '400 days'",
-                    "SELECT number_for('builds', 'commit a')",
-                    "SELECT number_for('builds', 'commit b')",
-                    "CREATE SEQUENCE invoices START 1000 WITH ACCOUNTS",
-                    "SELECT number_for('invoices', 'order 1')",
-                    "SELECT number_for('invoices', 'order 2')",
-                    "SELECT number_for('invoices', 'order 3')",
-                    "SELECT settle('invoices', 1000)",
-                    "SELECT void('invoices', 1001, 'customer''s wish')");
+                "GRANT USAGE ON SEQUENCE orders TO anna",
+                "CREATE SEQUENCE builds KEEP KEYS '400 days'",
+                "SELECT number_for('builds', 'commit a')",
+                "SELECT number_for('builds', 'commit b')",
+                "CREATE SEQUENCE invoices START 1000 WITH ACCOUNTS",
+                "SELECT number_for('invoices', 'order 1')",
+                "SELECT number_for('invoices', 'order 2')",
+                "SELECT number_for('invoices', 'order 3')",
+                "SELECT settle('invoices', 1000)",
+                "SELECT void('invoices', 1001, 'customer''s wish')",
+                "SELECT advance('invoices', 1010, 'paper forms')",
+                "ALTER SEQUENCE invoices QUOTA KEYS 500 ACCOUNTS 600",
+                "GRANT pg_monitor TO anna");
+        StoredCounters.create(url);
+        return new StoredState(Written.COMPLETE, from, Instant.now());
+    }
+
+    /**
+     * Returns as much of that state as a release has stored in a data directory. Call it before a
+     * node opens the directory, because the times of its files tell when that was.
+     */
+    static StoredState of(ReleasedData release, Path data) throws IOException {
+        Written written =
+                switch (release.version()) {
+                    case "0.1.0-early" -> Written.WITHOUT_KEYS;
+                    case "0.1.0" -> Written.WITHOUT_DATES;
+                    default -> Written.COMPLETE;
+                };
+        try (Stream<Path> files = Files.walk(data)) {
+            LongSummaryStatistics millis =
+                    files.mapToLong(file -> file.toFile().lastModified()).summaryStatistics();
+            // An archive keeps only whole seconds.
+            Instant until = Instant.ofEpochMilli(millis.getMax()).plusSeconds(1);
+            return new StoredState(written, Instant.ofEpochMilli(millis.getMin()), until);
         }
-        if (written == Written.COMPLETE) {
-            run(
-                    url,
-                    "SELECT advance('invoices', 1010, 'paper forms')",
-                    "ALTER SEQUENCE invoices QUOTA KEYS 500 ACCOUNTS 600",
-                    "GRANT pg_monitor TO anna");
+    }
+
+    /** Asserts the counters, and first creates them if the release had none. */
+    void assertCountersWork(String url) throws SQLException {
+        if (written != Written.COMPLETE) {
             StoredCounters.create(url);
         }
-        until = Instant.now();
+        StoredCounters.assertKept("counters × upgrade", url, 0);
     }
 
     public static void run(String url, String... statements) {
