@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.nextval.server.cluster.CapacityForecast;
+import io.nextval.server.migration.ReplicatedTexts;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.status.Problem.Kind;
-import io.nextval.server.text.ReplicatedTexts;
 import io.nextval.sql.error.SqlException;
 
 import org.junit.jupiter.api.Tag;

@@ -6,10 +6,10 @@ import io.nextval.server.cluster.directory.NodeIdentity;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.NodeConfig;
 import io.nextval.server.config.StartupException;
+import io.nextval.server.consensus.migration.MisplacedLogs;
 import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.consensus.raft.RaftDirectory;
 import io.nextval.server.consensus.raft.RaftNode;
-import io.nextval.server.consensus.storage.MisplacedLogs;
 import io.nextval.server.consensus.transport.PeerPort;
 
 import org.jspecify.annotations.Nullable;

@@ -9,8 +9,8 @@ import io.nextval.server.config.StartupException;
 import io.nextval.server.consensus.peers.PeerClient;
 import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.consensus.raft.RaftNode;
+import io.nextval.server.migration.ReplicatedTexts;
 import io.nextval.server.state.value.Answer;
-import io.nextval.server.text.ReplicatedTexts;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

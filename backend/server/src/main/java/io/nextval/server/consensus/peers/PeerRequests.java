@@ -16,9 +16,9 @@ import io.nextval.server.command.PrepareTaskCommand;
 import io.nextval.server.command.RecordNodeCommand;
 import io.nextval.server.command.StartNodeCommand;
 import io.nextval.server.command.value.CommandFormatException;
+import io.nextval.server.migration.ReplicatedTexts;
 import io.nextval.server.state.StepAnswers;
 import io.nextval.server.state.value.Answer;
-import io.nextval.server.text.ReplicatedTexts;
 import io.nextval.sql.error.SqlState;
 
 import org.apache.ratis.protocol.Message;

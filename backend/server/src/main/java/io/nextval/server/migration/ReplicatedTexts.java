@@ -1,4 +1,4 @@
-package io.nextval.server.text;
+package io.nextval.server.migration;
 
 import io.nextval.server.state.value.CodedText;
 

@@ -1,4 +1,4 @@
-package io.nextval.server.consensus.storage;
+package io.nextval.server.consensus.migration;
 
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.server.RaftServerConfigKeys;

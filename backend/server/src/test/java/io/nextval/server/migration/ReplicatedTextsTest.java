@@ -1,4 +1,4 @@
-package io.nextval.server.text;
+package io.nextval.server.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
