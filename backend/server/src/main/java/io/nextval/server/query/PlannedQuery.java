@@ -3,6 +3,7 @@ package io.nextval.server.query;
 import io.nextval.jdbc.functions.time.SessionClock;
 import io.nextval.server.query.run.Execution;
 import io.nextval.server.query.run.Operator;
+import io.nextval.server.query.run.QuerySource;
 import io.nextval.server.query.run.SequenceChoice;
 import io.nextval.server.query.value.QueryCasts;
 import io.nextval.server.query.value.QueryException;
@@ -11,6 +12,7 @@ import io.nextval.server.query.view.CatalogView;
 import io.nextval.server.query.view.Relation;
 import io.nextval.server.query.view.Scan;
 import io.nextval.server.state.value.SequenceName;
+import io.nextval.server.state.view.CounterList;
 import io.nextval.sql.error.SqlState;
 import io.nextval.sql.model.QualifiedName;
 import io.nextval.wire.program.ResultColumn;
@@ -22,7 +24,9 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * A query that is ready to run, any number of times and on several threads at once.
@@ -61,8 +65,8 @@ record PlannedQuery(
         return reads(fill -> fill == CatalogView.Fill.FIGURES);
     }
 
-    /** The names of the sequences whose counters or accounts are needed; null if none are. */
-    @Nullable Predicate<SequenceName> counters(Execution run) {
+    /** Starts to read the counters and accounts that are needed. */
+    CompletableFuture<Supplier<List<CounterList>>> counters(QuerySource source, Execution run) {
         List<Scan> ofNumbers =
                 scans.stream()
                         .filter(
@@ -70,11 +74,16 @@ record PlannedQuery(
                                         scan.relation() instanceof Relation.View view
                                                 && view.view().fill() == CatalogView.Fill.NUMBERS)
                         .toList();
-        return switch (ofNumbers.size()) {
-            case 0 -> null;
-            case 1 -> ofNumbers.get(0).choice().apply(run).test();
-            default -> name -> true;
-        };
+        if (ofNumbers.isEmpty()) {
+            return CompletableFuture.completedFuture(List::of);
+        } else if (ofNumbers.size() > 1) {
+            return source.counters(name -> true);
+        }
+        Scan scan = ofNumbers.get(0);
+        SequenceName only = scan.only(run);
+        return only == null
+                ? source.counters(scan.choice().apply(run).test())
+                : source.countersOf(only);
     }
 
     private boolean reads(Predicate<CatalogView.Fill> fill) {
@@ -120,10 +129,9 @@ record PlannedQuery(
                 if (scan.schema() == null || scan.name() == null) {
                     return null;
                 }
-                Object schema = scan.schema().value(run, new @Nullable Object[0]);
-                Object name = scan.name().value(run, new @Nullable Object[0]);
-                if (schema instanceof String inSchema && name instanceof String called) {
-                    names.add(new QualifiedName(inSchema, called));
+                SequenceName only = scan.only(run);
+                if (only != null) {
+                    names.add(new QualifiedName(only.schema(), only.name()));
                 }
             }
         }

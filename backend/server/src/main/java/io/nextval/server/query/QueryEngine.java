@@ -20,7 +20,6 @@ import io.nextval.server.query.value.QueryException;
 import io.nextval.server.query.value.QueryLimits;
 import io.nextval.server.query.value.SentBytes;
 import io.nextval.server.query.view.CatalogView;
-import io.nextval.server.state.value.SequenceName;
 import io.nextval.server.state.view.CounterList;
 import io.nextval.server.status.ClusterReport;
 import io.nextval.server.text.NearestName;
@@ -47,7 +46,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.Executor;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -109,7 +107,7 @@ final class QueryEngine {
             SequenceChoice choice = names == null ? plan.choice(before) : SequenceChoice.ALL;
             Set<Integer> old = new ConcurrentSkipListSet<>();
             QuerySource from = plan.lists() ? source.orLastKnown(old::add, threads) : source;
-            return read(from, plan, names, choice, plan.counters(before))
+            return read(from, plan, names, choice, plan.counters(from, before))
                     .thenApply(data -> execute(query, plan, typed, session, data))
                     .thenCompose(rows -> rows)
                     .thenApply(result -> old.isEmpty() ? result : withWarning(result, old));
@@ -151,7 +149,7 @@ final class QueryEngine {
             PlannedQuery plan,
             @Nullable Set<QualifiedName> names,
             SequenceChoice choice,
-            @Nullable Predicate<SequenceName> counters) {
+            CompletableFuture<Supplier<List<CounterList>>> numbers) {
         CompletableFuture<Supplier<List<SequenceRow>>> sequences =
                 names == null
                         ? (plan.readsDump() ? source.chosenForDump(choice) : source.chosen(choice))
@@ -162,10 +160,6 @@ final class QueryEngine {
                 plan.readsCatalog()
                         ? source.catalogState()
                         : CompletableFuture.completedFuture(CatalogState.EMPTY);
-        CompletableFuture<Supplier<List<CounterList>>> numbers =
-                counters == null
-                        ? CompletableFuture.completedFuture(List::of)
-                        : source.counters(counters);
         CompletableFuture<Observed> observed =
                 plan.readsReport()
                         ? source.report().thenCombine(source.events(), Observed::new)

@@ -55,6 +55,9 @@ final class CounterSource implements QuerySource {
     /** How many accounts were read in order, and not looked up. */
     final AtomicLong scanned = new AtomicLong();
 
+    /** How many sequences had their names tested. */
+    final AtomicLong named = new AtomicLong();
+
     CounterSource() {
         List<Command> first =
                 List.of(
@@ -75,10 +78,19 @@ final class CounterSource implements QuerySource {
 
     @Override
     public CompletableFuture<Supplier<List<CounterList>>> counters(Predicate<SequenceName> test) {
-        List<CounterList> lists =
-                group.sequenceList().counters(test).stream()
-                        .<CounterList>map(Watched::new)
-                        .toList();
+        named.addAndGet(group.sequenceList().size());
+        return watched(group.sequenceList().counters(test));
+    }
+
+    @Override
+    public CompletableFuture<Supplier<List<CounterList>>> countersOf(SequenceName name) {
+        var info = group.sequenceInfo(name.schema(), name.name());
+        return watched(
+                group.counters().sequence(info == null ? 0 : info.id(), 0).counters(name::equals));
+    }
+
+    private CompletableFuture<Supplier<List<CounterList>>> watched(List<CounterList> found) {
+        List<CounterList> lists = found.stream().<CounterList>map(Watched::new).toList();
         return CompletableFuture.completedFuture(() -> lists);
     }
 

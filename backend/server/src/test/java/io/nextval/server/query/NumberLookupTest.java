@@ -127,6 +127,21 @@ final class NumberLookupTest {
         return expected;
     }
 
+    /** A dump asks for each sequence in turn, so a scan would make its time quadratic. */
+    @Test
+    void findsASequenceByItsNameWithoutAScan() throws Exception {
+        fill("", 1);
+        String numbers =
+                "SELECT number FROM nextval.numbers WHERE sequence_schema = ? AND sequence_name = ? AND number = 11";
+        assertThat(run(numbers, "public", "s")).endsWith("(6 rows)");
+        assertThat(run(numbers, "public", "other")).endsWith("(0 rows)");
+        assertThat(
+                        run(
+                                "SELECT series FROM nextval.series WHERE sequence_schema = 'public' AND sequence_name = 's'"))
+                .endsWith("(6 rows)");
+        assertThat(source.named).hasValue(0);
+    }
+
     @Test
     void findsEveryAccountOfAKeyWithoutAScan() throws Exception {
         fill("INV-{YYYY}-{N}", 1);

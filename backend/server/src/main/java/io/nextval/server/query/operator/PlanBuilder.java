@@ -150,13 +150,23 @@ public final class PlanBuilder {
             if (of.view() == CatalogView.NUMBERS) {
                 NumberConditions numbers =
                         new NumberConditions(conditions, limits.get(scan), rexBuilder, scalars);
-                scans.add(new Scan(relation, null, null, numbers::names));
+                scans.add(
+                        new Scan(
+                                relation,
+                                equal(conditions, 0),
+                                equal(conditions, 1),
+                                numbers::names));
                 ImmutableBitSet used = used(scan);
                 return run -> new NumberRows(run, numbers.choice(run), used::get);
             } else if (of.view() == CatalogView.SERIES) {
                 CounterConditions counters =
                         new CounterConditions(of.view(), conditions, rexBuilder, scalars);
-                scans.add(new Scan(relation, null, null, counters::names));
+                scans.add(
+                        new Scan(
+                                relation,
+                                equal(conditions, 0),
+                                equal(conditions, 1),
+                                counters::names));
                 ImmutableBitSet used = used(scan);
                 return run -> new SeriesRows(run, counters.filter(run), used::get);
             }

@@ -15,6 +15,7 @@ import io.nextval.server.state.value.SequenceName;
 import io.nextval.server.state.view.CounterList;
 import io.nextval.server.state.view.KnownNode;
 import io.nextval.server.state.view.SequenceInfo;
+import io.nextval.server.state.view.SequenceList;
 import io.nextval.server.status.ClusterReport;
 import io.nextval.server.status.ClusterStatusCollector;
 import io.nextval.sql.model.QualifiedName;
@@ -131,6 +132,17 @@ public final class ClusterSource implements QuerySource {
         return lists().thenApply(lists -> () -> counters(lists, test));
     }
 
+    @Override
+    public CompletableFuture<Supplier<List<CounterList>>> countersOf(SequenceName name) {
+        return reads.named(name, ClusterSource::findList)
+                .thenApply(list -> () -> counters(list.stream().toList(), any -> true));
+    }
+
+    private static @Nullable GroupSequences findList(GroupState state, SequenceName name) {
+        SequenceInfo info = state.sequenceInfo(name.schema(), name.name());
+        return info == null ? null : new GroupSequences(state.group(), only(state, info));
+    }
+
     private static List<CounterList> counters(
             List<GroupSequences> lists, Predicate<SequenceName> test) {
         return lists.stream()
@@ -161,8 +173,12 @@ public final class ClusterSource implements QuerySource {
             return null;
         }
         FurthestCounters counters =
-                info.counters() == null ? null : new FurthestCounters(state.sequenceList());
+                info.counters() == null ? null : new FurthestCounters(only(state, info));
         return new SequenceRow(info, state.group(), counters);
+    }
+
+    private static SequenceList only(GroupState state, SequenceInfo sequence) {
+        return state.counters().sequence(sequence.id(), state.logTimeMillis());
     }
 
     @Override

@@ -56,6 +56,11 @@ public interface QuerySource {
         return CompletableFuture.completedFuture(List::of);
     }
 
+    /** As {@link #counters} for one name, at a cost that the other sequences do not affect. */
+    default CompletableFuture<Supplier<List<CounterList>>> countersOf(SequenceName name) {
+        return counters(name::equals);
+    }
+
     /** Reads the current schemas and users from the catalog group. */
     CompletableFuture<CatalogState> catalogState();
 

@@ -3,6 +3,7 @@ package io.nextval.server.query.view;
 import io.nextval.server.query.run.Execution;
 import io.nextval.server.query.run.Operator;
 import io.nextval.server.query.run.SequenceChoice;
+import io.nextval.server.state.value.SequenceName;
 
 import org.jspecify.annotations.Nullable;
 
@@ -26,5 +27,16 @@ public record Scan(
     public Scan(
             Relation relation, Operator.@Nullable Scalar schema, Operator.@Nullable Scalar name) {
         this(relation, schema, name, run -> SequenceChoice.ALL);
+    }
+
+    /** The name that the conditions require; null if they require none, or compare with NULL. */
+    public @Nullable SequenceName only(Execution run) {
+        @Nullable Object[] noRow = {};
+        return schema != null
+                        && name != null
+                        && schema.value(run, noRow) instanceof String inSchema
+                        && name.value(run, noRow) instanceof String called
+                ? new SequenceName(inSchema, called)
+                : null;
     }
 }

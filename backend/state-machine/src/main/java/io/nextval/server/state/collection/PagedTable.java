@@ -65,6 +65,17 @@ public final class PagedTable<T> {
         return new View<>(Arrays.copyOf(pages, pageCount), pageCount, size);
     }
 
+    /** A snapshot of one entry; empty if the key is absent. */
+    public View<T> view(long key) {
+        stamp++;
+        PagedTable<T> one = new PagedTable<>();
+        T value = get(key);
+        if (value != null) {
+            one.put(key, value);
+        }
+        return one.look();
+    }
+
     /**
      * A copy that shares the pages. From now on only the copy may change, and other threads may
      * read the original.

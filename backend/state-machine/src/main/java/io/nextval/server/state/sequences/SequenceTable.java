@@ -391,6 +391,11 @@ public final class SequenceTable {
         return byId.view();
     }
 
+    /** A thread-safe snapshot of one sequence. */
+    public PagedTable.View<Sequence> view(long id) {
+        return byId.view(id);
+    }
+
     /** The sequences in the matching schemas, by id. The caller may change them. */
     public List<Sequence> inSchemas(Predicate<String> schemas) {
         List<Sequence> found = new ArrayList<>();

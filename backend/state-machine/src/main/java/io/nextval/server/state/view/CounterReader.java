@@ -45,6 +45,9 @@ public interface CounterReader {
      */
     @Nullable CounterList listRepaired(SequenceName name, long nowMillis, boolean laterPage);
 
+    /** A list of only this sequence, which other threads may read; empty if there is none. */
+    SequenceList sequence(long id, long nowMillis);
+
     /**
      * The sequences of the group, for a dump. {@link SequenceList#first} shows them with the damage
      * that no check has recorded yet.

@@ -36,6 +36,9 @@ class PagedTableTest {
             }
             if (random.nextInt(500) == 0) {
                 views.add(new Taken(table.view(), List.copyOf(tree.values())));
+                views.add(
+                        new Taken(
+                                table.view(key), List.copyOf(tree.subMap(key, key + 1).values())));
             }
         }
         views.add(new Taken(table.look(), List.copyOf(tree.values())));

@@ -145,6 +145,11 @@ public final class CounterReads implements CounterReader {
     }
 
     @Override
+    public SequenceList sequence(long id, long nowMillis) {
+        return new ListedSequences(table.view(id), nowMillis, null);
+    }
+
+    @Override
     public SequenceList sequencesForDump(long nowMillis) {
         return new ListedSequences(table.view(), nowMillis, table.damage().preview(nowMillis));
     }
