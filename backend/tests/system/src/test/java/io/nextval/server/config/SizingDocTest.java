@@ -29,6 +29,10 @@ import java.util.function.Function;
 class SizingDocTest {
     private static final Path PAGE = SourceTree.DOCS.resolve("operate/sizing.md");
     private static final List<Long> HEAPS_MIB = List.of(384L, 512L, 1_024L, 2_048L, 4_096L);
+
+    /** The JVM reports its heap without one survivor space, a tenth of the young generation. */
+    private static final long SURVIVOR_BYTES = (32L << 20) / 10;
+
     private static final int GROUPS = 2;
     private static final int NAME_CHARS = 20;
     private static final long TENANTS = 10_000;
@@ -164,7 +168,7 @@ class SizingDocTest {
                                 "| "
                                         + mib(heap << 20)
                                         + " | "
-                                        + cells.apply(new HeapPlan(heap << 20))
+                                        + cells.apply(new HeapPlan((heap << 20) - SURVIVOR_BYTES))
                                         + " |")
                 .toList();
     }

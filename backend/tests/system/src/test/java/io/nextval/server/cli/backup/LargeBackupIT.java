@@ -66,14 +66,17 @@ final class LargeBackupIT {
 
     /** The first row of the table in docs/operate/sizing.md, and the limit on users. */
     enum Content {
-        SEQUENCES(280_000, "SELECT count(*) FROM nextval.sequences"),
-        COUNTERS(950_000, "SELECT count(*) FROM nextval.series"),
+        SEQUENCES(270_000, "SELECT count(*) FROM nextval.sequences"),
+        /** A sequence for each tenant, so that a cost for each pair of sequences shows. */
+        SEQUENCES_WITH_ACCOUNTS(100_000, "SELECT count(*) FROM nextval.sequences"),
+        SEQUENCES_WITH_SERIES(30_000, "SELECT count(*) FROM nextval.series"),
+        COUNTERS(940_000, "SELECT count(*) FROM nextval.series"),
         /** Sequences whose counters are loaded at the same time, with the longest series. */
         LONG_SERIES(200_000, "SELECT count(*) FROM nextval.series"),
-        KEYS(3_200_000, "SELECT keys FROM nextval.sequence_usage"),
+        KEYS(3_100_000, "SELECT keys FROM nextval.sequence_usage"),
         OPEN_ACCOUNTS(2_900_000, USAGE),
-        SETTLED_ACCOUNTS(8_800_000, USAGE),
-        INVOICES(530_000, "SELECT keys FROM nextval.sequence_usage"),
+        SETTLED_ACCOUNTS(8_700_000, USAGE),
+        INVOICES(520_000, "SELECT keys FROM nextval.sequence_usage"),
         USERS(
                 9_900,
                 "SELECT count(*) FROM information_schema.usage_privileges WHERE grantee LIKE 'user%'");
@@ -116,8 +119,7 @@ final class LargeBackupIT {
 
     private void withNode(String name, Use use) throws Exception {
         if (PROCESSES) {
-            // The manual counts the whole heap, and the JVM reports it without a survivor space.
-            try (var cluster = clusters.start(1, Clusters.BUSY_NODES, "-Xmx390m", "-Xmn32m")) {
+            try (var cluster = clusters.start(1, Clusters.BUSY_NODES, "-Xmx384m", "-Xmn32m")) {
                 use.of(cluster.url());
             }
         } else {
@@ -165,6 +167,14 @@ final class LargeBackupIT {
                             1,
                             (to, i, end) ->
                                     execute(to, "CREATE SEQUENCE tenant_%06d_id_seq".formatted(i)));
+            case SEQUENCES_WITH_ACCOUNTS ->
+                    inParallel(url, amount, 1, (to, i, end) -> addUsed(to, i, "ACCOUNTS", ""));
+            case SEQUENCES_WITH_SERIES ->
+                    inParallel(
+                            url,
+                            amount,
+                            1,
+                            (to, i, end) -> addUsed(to, i, "SERIES", ", series => 'a'"));
             case COUNTERS -> {
                 StoredState.run(
                         url,
@@ -214,6 +224,12 @@ final class LargeBackupIT {
                 inParallel(url, amount, 900, LargeBackupIT::addGrants);
             }
         }
+    }
+
+    private static void addUsed(Connection to, int tenant, String option, String arguments)
+            throws SQLException {
+        execute(to, "CREATE SEQUENCE tenant_%06d WITH %s".formatted(tenant, option));
+        execute(to, "SELECT nextval('tenant_%06d'%s)".formatted(tenant, arguments));
     }
 
     private static void addCounters(Connection to, int from, int end) throws Exception {
