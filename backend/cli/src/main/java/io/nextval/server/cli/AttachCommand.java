@@ -42,8 +42,8 @@ import java.util.concurrent.Callable;
         sortOptions = false,
         description = {
             "Prepare the existing tables of a sequence for gap-free numbers.",
-            "It prints a migration with a key column, a guard trigger and indexes, the statements that"
-                    + " continue the table's numbers, and the table file. Without --apply, it only reads."
+            "It adds a key column, a guard trigger and indexes, and continues the table's numbers."
+                    + " Without --apply, it only reads, and prints its plan and its findings."
                     + " A finding stops --apply before its first change. See docs/reference/attach.md."
         },
         exitCodeListHeading = "%nExit codes:%n",
@@ -76,6 +76,12 @@ final class AttachCommand implements Callable<Integer> {
             description =
                     "Run the migration and the statements for the cluster. You can repeat this.")
     private boolean applies;
+
+    @Option(
+            names = "--show-sql",
+            description =
+                    "Also print the migration, the statements for the cluster, the table file and the way back.")
+    private boolean showsSql;
 
     @Option(
             names = "--strict-guard",
@@ -182,6 +188,7 @@ final class AttachCommand implements Callable<Integer> {
                         target::connect,
                         sequenceOptions,
                         applies,
+                        showsSql,
                         switches,
                         notifies,
                         isStrict,

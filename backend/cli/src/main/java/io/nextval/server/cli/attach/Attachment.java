@@ -48,7 +48,7 @@ public final class Attachment {
         this.counters =
                 new Counters(
                         cluster, targets.get(0).described().sequenceName(), sequence.definition());
-        this.report = new Report(streams, "");
+        this.report = new Report(streams, request.showsSql(), "");
     }
 
     /** Returns the exit code. */
@@ -104,12 +104,14 @@ public final class Attachment {
             for (TablePlan table : tables) {
                 table.inspect(comparison.numbers().greatest() + counters.step());
             }
+            long moves = 0;
             if (!beginsSwitch) {
-                advance(comparison, sequence.statements(), report::line, false);
+                moves = advance(comparison, sequence.statements(), report::detail, false);
                 for (TablePlan table : tables) {
                     table.checkTable();
                 }
             }
+            printPlan(moves);
             // The only decision: nothing above has changed a table or the cluster.
             boolean isSwitch = beginsSwitch || request.switches();
             applies =
@@ -135,8 +137,7 @@ public final class Attachment {
         }
         for (TablePlan table : tables) {
             table.summarize();
-            findings.addAll(
-                    tables.size() == 1 ? "" : table.target().described() + ": ", table.findings());
+            findings.addAll(prefix(table), table.findings());
         }
         return conclude(applies);
     }
@@ -147,7 +148,9 @@ public final class Attachment {
             TargetTable target = targets.get(i);
             Report own =
                     new Report(
-                            report.streams(), targets.size() == 1 ? "" : ": " + target.described());
+                            report.streams(),
+                            request.showsSql(),
+                            targets.size() == 1 ? "" : ": " + target.described());
             TablePlan table =
                     new TablePlan(
                             request,
@@ -165,6 +168,27 @@ public final class Attachment {
             tables.add(table);
         }
         new OldFaults(request, comparison, findings).check(tables);
+    }
+
+    private void printPlan(long moves) {
+        List<String> lines = new ArrayList<>();
+        if (!sequence.exists()) {
+            lines.add("Create the sequence " + counters.sequence().readable() + '.');
+        }
+        if (moves > 0) {
+            lines.add(
+                    "Move %s past the existing numbers."
+                            .formatted(moves == 1 ? "1 counter" : moves + " counters"));
+        }
+        for (TablePlan table : tables) {
+            table.changes().forEach(change -> lines.add(prefix(table) + change));
+        }
+        report.section("Plan", lines);
+    }
+
+    /** Names the table if there are several. */
+    private String prefix(TablePlan table) {
+        return tables.size() == 1 ? "" : table.target().described() + ": ";
     }
 
     private void attach(CounterComparison comparison) throws SQLException, InterruptedException {
@@ -185,7 +209,7 @@ public final class Attachment {
                 CounterComparison.withHistory(counters, true, inspectAgain())) {
             if (tables.stream().allMatch(TablePlan::isStrict)) {
                 if (now.countersBehind() > 0) {
-                    advance(now, List.of(), report::line, true);
+                    advance(now, List.of(), report::detail, true);
                 }
                 for (int i = 0; i < tables.size(); i++) {
                     tables.get(i).reportIssuedElsewhere(now.numbers().counts(i));
@@ -215,8 +239,11 @@ public final class Attachment {
         }
     }
 
-    /** Prints the statements for the cluster, and perhaps runs them. */
-    private void advance(
+    /**
+     * Prints the statements for the cluster, and perhaps runs them. Returns how many counters they
+     * move.
+     */
+    private long advance(
             CounterComparison comparison,
             List<String> creation,
             Consumer<String> out,
@@ -230,6 +257,7 @@ public final class Attachment {
             }
         }
         List<?> moved = List.of();
+        long moves = 0;
         long withheld = 0;
         TablePlan mistaken = null;
         for (Advance advance : comparison.advances()) {
@@ -250,6 +278,7 @@ public final class Attachment {
                 withheld++;
             } else {
                 moved = counter;
+                moves++;
                 out.accept(counters.statement(advance) + ';');
                 if (applies) {
                     counters.run(advance);
@@ -265,12 +294,13 @@ public final class Attachment {
         } else if (withheld > 0) {
             findings.doubts.addAll(
                     comparison.behind(
-                            "The numbering already runs on this table, so %s of them were not moved. Correct a row that has got another series or date, and otherwise run its statement above"
+                            "The numbering already runs on this table, so %s of them were not moved. Correct a row that has got another series or date, and otherwise run its statement, which --show-sql prints"
                                     .formatted(withheld)));
         } else if (creation.isEmpty() && comparison.countersBehind() == 0) {
             out.accept("-- The sequence exists, and no counter is behind the table.");
         }
         out.accept("");
+        return moves;
     }
 
     private int conclude(boolean hasApplied) {
@@ -278,15 +308,19 @@ public final class Attachment {
         warnings.addAll(findings.doubts);
         report.section("Notes", findings.notes.stream().map(note -> "- " + note).toList());
         report.section("Findings", warnings.stream().map(each -> "WARNING: " + each).toList());
+        String details = hasApplied ? "the way back" : "the SQL";
+        String hint = request.showsSql() ? "" : " --show-sql prints " + details + '.';
         if (!hasApplied) {
-            report.line(
+            String next =
                     warnings.isEmpty()
-                            ? "Nothing was changed. There is no finding. Add --apply, or run the statements yourself."
-                            : "Nothing was changed. Resolve or accept each finding, and run the command again.");
+                            ? "There is no finding. To make the changes, add --apply."
+                            : "Resolve or accept each finding, and run the command again.";
+            report.line("Nothing was changed. " + next + hint);
         } else if (!warnings.isEmpty()) {
-            report.line("The changes above were made. The findings need your attention.");
+            report.line("The changes above were made. The findings need your attention." + hint);
         } else {
-            targets.forEach(each -> report.line("The " + each.described() + " is attached."));
+            targets.forEach(
+                    each -> report.line("The " + each.described() + " is attached." + hint));
         }
         return warnings.isEmpty() ? StartupException.EXIT_OK : StartupException.EXIT_FAILURE;
     }

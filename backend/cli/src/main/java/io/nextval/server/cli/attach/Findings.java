@@ -3,7 +3,10 @@ package io.nextval.server.cli.attach;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
-/** What a run has to say beside its statements. One thread. */
+/**
+ * Collects the problems that {@code nextval attach} has found, and its notes. The command prints
+ * them last, and the problems decide whether it may change anything. One thread.
+ */
 final class Findings {
     /** Each keeps the command from changing anything, and makes the exit code 1. */
     final Set<String> harms = new LinkedHashSet<>();

@@ -181,7 +181,7 @@ record MigrationRisks(
         }
         if (statements.stream().anyMatch(sql -> sql.startsWith("ALTER")) && !isOnline()) {
             findings.harms.add(
-                    "this table cannot be changed beside its writers. It must be an InnoDB table without a FULLTEXT index or system versioning. In a maintenance window, run the migration yourself without its ALGORITHM and LOCK clauses, and then this command again");
+                    "this table cannot be changed beside its writers. It must be an InnoDB table without a FULLTEXT index or system versioning. In a maintenance window, run the migration (--show-sql) yourself without its ALGORITHM and LOCK clauses, and then this command again");
         }
     }
 

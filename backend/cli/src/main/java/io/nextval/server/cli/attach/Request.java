@@ -15,6 +15,7 @@ import java.util.List;
  * @param tables all of one sequence
  * @param cluster opens further connections to the cluster
  * @param sequenceOptions clauses of CREATE SEQUENCE; null if there are none
+ * @param showsSql whether the output includes the statements and the table file
  * @param switches the user's statement that no numbering of a release before 0.9.0 runs
  * @param isStrict whether the guard must refuse other numbers; null for the default
  * @param accepted the findings that do not stop the run
@@ -26,6 +27,7 @@ public record Request(
         Connector cluster,
         @Nullable String sequenceOptions,
         boolean applies,
+        boolean showsSql,
         boolean switches,
         boolean notifies,
         @Nullable Boolean isStrict,

@@ -240,14 +240,14 @@ final class TablePlan {
         states.addAll(StateReport.of(target, request.accepted().oldNumbers(), findings));
         String script = migration.script(migration.steps());
         String shown = script.isEmpty() ? "-- The table lacks nothing." : Migration.HEADER + script;
-        report.section("Migration", shown.lines().toList());
+        report.details("Migration", shown.lines().toList());
         // A repeated run must not empty the file of the first.
         if (!script.isEmpty()) {
             write(files.migrationFile(), Migration.HEADER + script + '\n');
         }
         List<Step> takeover = new ArrayList<>(migration.strictGuard());
         takeover.addAll(migration.record());
-        report.section(
+        report.details(
                 "Takeover, which only --apply runs", migration.script(takeover).lines().toList());
 
         new MigrationRisks(target, migration, request.accepted(), findings).check();
@@ -278,6 +278,25 @@ final class TablePlan {
         }
         summary.add(
                 "Not checked: the application's own statements. Run its tests on an attached staging copy.");
+    }
+
+    /** Says what the migration changes: in one line at a first attachment, else step by step. */
+    List<String> changes() {
+        if (migration.effective().isEmpty()) {
+            return List.of("The table lacks nothing.");
+        } else if (target.guard() != null || beginsSwitch) {
+            return migration.effective().stream()
+                    .map(step -> "Run a step of the migration: " + step.purpose())
+                    .distinct()
+                    .toList();
+        }
+        return List.of(
+                "Add %sa %sguard trigger and the missing indexes."
+                        .formatted(
+                                target.hasKeyColumn()
+                                        ? ""
+                                        : "the key column " + target.keySql() + ", ",
+                                isStrict ? "strict " : ""));
     }
 
     private void checkTriggers(boolean areVisible, boolean isAttached) throws SQLException {
@@ -354,7 +373,7 @@ final class TablePlan {
                 corrected.add(warning.replaceFirst("\\. Run nextval attach$", ""));
             }
         }
-        report.section("What the migration corrects", corrected);
+        report.details("What the migration corrects", corrected);
     }
 
     void migrate() throws SQLException, InterruptedException {
@@ -411,11 +430,11 @@ final class TablePlan {
     private void apply(String title, List<Step> steps) throws SQLException, InterruptedException {
         Migrator migrator = new Migrator(target, request.patience(), findings);
         if (!steps.isEmpty()) {
-            report.title(title);
+            report.detail("== " + title + report.suffix());
             for (Step step : steps) {
-                report.line((migrator.run(step) ? "done: " : "FAILED: ") + step.purpose());
+                report.detail((migrator.run(step) ? "done: " : "FAILED: ") + step.purpose());
             }
-            report.line("");
+            report.detail("");
         }
     }
 
@@ -432,7 +451,7 @@ final class TablePlan {
     void finish(boolean hasApplied) throws IOException {
         InvoiceTable table = target.described().withKey(target.keySql());
         String text = TableFileText.of(table, files.passwordFile(), isStrict);
-        report.section("Table file", text.lines().toList());
+        report.details("Table file", text.lines().toList());
         if (hasApplied) {
             write(files.tableFile(), text);
         }
@@ -441,7 +460,7 @@ final class TablePlan {
             findings.notes.add(
                     "the table file lacks the URL's password. Put it into a file, and name that with database-password-file");
         }
-        if (target.columns().key() == null && files.tableFile() == null) {
+        if (hasApplied && target.columns().key() == null && files.tableFile() == null) {
             findings.notes.add(
                     "add key-column = %s to the table file, or pass --write-table-file"
                             .formatted(target.keySql()));
@@ -452,7 +471,8 @@ final class TablePlan {
                     KeySwitch.steps(target, hasApplied || target.hasKeyColumn()));
             findings.doubts.add(
                     "the table is being numbered without a key column, and its switch is not complete. Follow the steps above");
-        } else if (!claimsOtherRows) { // its statements would drop the other sequence's guard
+        } else if (request.showsSql() && !claimsOtherRows) {
+            // With such a claim, its statements would drop the other sequence's guard.
             printWayBack();
         }
     }

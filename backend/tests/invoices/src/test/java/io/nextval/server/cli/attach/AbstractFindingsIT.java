@@ -11,7 +11,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 
 /** The findings that stop {@code --apply} in every database, and what the way back undoes. */
 abstract class AbstractFindingsIT extends AbstractTakeoverIT {
@@ -189,7 +191,7 @@ abstract class AbstractFindingsIT extends AbstractTakeoverIT {
     }
 
     @Test
-    void theGuardIsReadableAndTheSummaryFitsAScreen() throws Exception {
+    void theGuardIsReadable() throws Exception {
         Site site = site("readable");
         String output = site.run(0, "attach", site.invoice(YEARLY, WHEN, "--strict-guard"));
         String migration = section(output, "Migration");
@@ -199,9 +201,46 @@ abstract class AbstractFindingsIT extends AbstractTakeoverIT {
         assertThat(guard).doesNotContain("NOT (NOT", "translate(");
         assertThat(guard.lines().filter(line -> !line.contains("extval guard:")))
                 .allMatch(line -> line.length() <= 130);
-        assertThat(output.substring(output.indexOf("== Rows without a number")).lines())
-                .hasSizeLessThan(20)
-                .contains("== Summary");
+    }
+
+    @Test
+    void theOutputForAPlainTableFitsOneScreen() throws Exception {
+        Site site = site("screen");
+        site.insertOld("acme", 1, 2);
+        site.insertOld("beta", 1);
+        site.insertDue();
+        site.execute(INSERT + "(9, 'acme', 'draft', NULL, NULL)");
+        String plan =
+                """
+                == Plan
+                Create the sequence screen.invoices.
+                Move 2 counters past the existing numbers.
+                Add the key column nextval_key, a strict guard trigger and the missing indexes.
+                """;
+        String strict = "--strict-guard";
+
+        assertThat(screen(site, 0, WHEN, strict))
+                .startsWith(plan)
+                .contains("gets a number", "== Summary", "Nothing was changed", "--show-sql");
+        assertUnchanged(site);
+        assertThat(screen(site, 1, strict, "--apply"))
+                .contains("WARNING: rows whose status is draft would get numbers");
+        assertThat(screen(site, 0, WHEN, strict, "--apply", "--write-table-file=" + site.file()))
+                .startsWith(plan)
+                .contains("is attached", "--show-sql");
+        assertThat(screen(site, 0, WHEN)).startsWith("== Plan\nThe table lacks nothing.\n");
+        assertThat(screen(site, 0, WHEN, "--where=id > 0"))
+                .contains("Run a step of the migration: The guard");
+    }
+
+    /** Returns the output of a command without {@code --show-sql}, which must fit one screen. */
+    private static String screen(Site site, int exitCode, String... options) {
+        List<String> all = new ArrayList<>(List.of(options));
+        all.add(YEARLY);
+        Site.Result result = site.launch("attach", site.invoice(all.toArray(String[]::new)));
+        assertThat(result.code()).as(result.text()).isEqualTo(exitCode);
+        assertThat(result.text().lines()).hasSizeLessThanOrEqualTo(24);
+        return result.text();
     }
 
     @Test

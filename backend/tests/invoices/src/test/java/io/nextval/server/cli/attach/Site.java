@@ -162,7 +162,14 @@ record Site(String name, String database, String cluster, Path directory) {
         return result.text;
     }
 
+    /** Runs a command. For {@code attach}, it asks for the statements too. */
     Result attempt(String command, String... options) {
+        Stream<String> more = command.equals("attach") ? Stream.of("--show-sql") : Stream.empty();
+        return launch(command, Stream.concat(Stream.of(options), more).toArray(String[]::new));
+    }
+
+    /** Runs a command with only these options. */
+    Result launch(String command, String... options) {
         List<String> arguments = new ArrayList<>(List.of(command, cluster));
         arguments.addAll(List.of(options));
         StringWriter text = new StringWriter();

@@ -47,7 +47,7 @@ final class DjangoExampleFaultIT {
     private static final String OPEN = "SELECT number FROM nextval.numbers WHERE state = 'open'";
     private static final List<String> STEPS =
             List.of("saw ", "stale save", "admin edit", "cancelled draft", "copy");
-    private static final String COMPLETE = "-- The table lacks nothing.";
+    private static final String COMPLETE = "The table lacks nothing.";
     private static final String PARTS =
             """
             SELECT column_name FROM information_schema.columns WHERE table_name = 'invoices_invoice'
@@ -92,7 +92,7 @@ final class DjangoExampleFaultIT {
             List<String> parts = before.rows(PARTS);
             String options =
                     "--sequence-options=FORMAT 'INV-{YYYY}-{N:4}' TIME ZONE 'Europe/Berlin'";
-            String advice = before.nextval("attach", options);
+            String advice = before.nextval("attach", options, "--show-sql");
             checkFile("0003_nextval.sql", section(advice, "Migration"));
             checkFile("0003_nextval_back.sql", section(advice, "The way back"));
 

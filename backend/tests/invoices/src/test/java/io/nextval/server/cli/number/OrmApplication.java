@@ -67,7 +67,7 @@ record OrmApplication(Servers servers, Path directory) {
 
     /** Takes the table over, and requires that the ORM has run the whole migration. */
     void apply() {
-        assertThat(nextval("attach", OPTIONS)).contains("-- The table lacks nothing.");
+        assertThat(nextval("attach", OPTIONS)).contains("The table lacks nothing.");
         nextval("attach", OPTIONS, "--apply", "--strict-guard");
     }
 
