@@ -134,7 +134,7 @@ public final class DocumentOptions {
             return DatabaseOptions.sequence(sequence, schema, "--sequence");
         }
         List<Value> values = Value.all(documents, schema);
-        Set<QualifiedName> names = new LinkedHashSet<>(tables.sequences(null, schema));
+        Set<QualifiedName> names = new LinkedHashSet<>(tables().sequences(null, schema));
         boolean hasTable = !names.isEmpty();
         values.forEach(value -> Optional.ofNullable(value.sequence()).ifPresent(names::add));
         if (names.size() != 1
@@ -143,6 +143,13 @@ public final class DocumentOptions {
                     "name one sequence, with --sequence NAME or --documents NAME=SOURCE, and give only its tables");
         }
         return names.iterator().next();
+    }
+
+    private TableOptions tables() {
+        if (!documents.isEmpty()) {
+            tables.sharePlaceholder();
+        }
+        return tables;
     }
 
     /** Whether any documents or tables were named. */
@@ -239,16 +246,16 @@ public final class DocumentOptions {
             }
         }
         Set<QualifiedName> exported = Set.copyOf(names);
-        names.addAll(tables.sequences(only, schema));
+        names.addAll(tables().sequences(only, schema));
         List<InvoiceTable> described =
-                tables.tables(
-                        only,
-                        schema,
-                        name ->
-                                tableColumns(
-                                        new Selection(name, names, schema),
-                                        exported.contains(name)),
-                        database.login(streams, environment));
+                tables().tables(
+                                only,
+                                schema,
+                                name ->
+                                        tableColumns(
+                                                new Selection(name, names, schema),
+                                                exported.contains(name)),
+                                database.login(streams, environment));
         Map<QualifiedName, DocumentSources.Given> given = new LinkedHashMap<>();
         for (QualifiedName name : names) {
             Selection of = new Selection(name, names, schema);
@@ -306,6 +313,6 @@ public final class DocumentOptions {
             throw DatabaseOptions.usage(
                     "--code-column replaces --number-column; give only one of them");
         }
-        return columns;
+        return columns.withPlaceholder(tables.placeholder());
     }
 }

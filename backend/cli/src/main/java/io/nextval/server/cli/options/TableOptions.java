@@ -16,6 +16,7 @@ import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -63,7 +64,7 @@ public final class TableOptions {
             names = "--placeholder",
             paramLabel = "VALUE",
             description =
-                    "Value of --number-column that stands for no number beside NULL, such as '', / or 0.")
+                    "Value of --number-column that stands for no number beside NULL, such as '', / or 0. It also applies to --documents.")
     private @Nullable String placeholder;
 
     @Option(
@@ -118,6 +119,8 @@ public final class TableOptions {
     /** A file may be a pipe, so it is read once. */
     private @Nullable List<TableSettings> read;
 
+    private boolean sharesPlaceholder;
+
     /**
      * The values of {@code --key-column}, {@code --number-column}, {@code --series-column} and
      * {@code --date-column}, for {@code --table}. Each is null if it was not given.
@@ -130,6 +133,16 @@ public final class TableOptions {
 
     boolean isGiven() {
         return table != null || !files.isEmpty();
+    }
+
+    /** Lets {@code --placeholder} apply to exports, so that it needs no {@code --table}. */
+    void sharePlaceholder() {
+        sharesPlaceholder = true;
+    }
+
+    /** The value of {@code --placeholder} without its quotes; empty if there is none. */
+    String placeholder() {
+        return Objects.toString(TableSettings.placeholder(placeholder), "").strip();
     }
 
     /** Whether {@code --table} was given, so that the column options have a table to describe. */
@@ -229,7 +242,9 @@ public final class TableOptions {
         put(values, TableKey.DATABASE_NAME, databaseName);
         put(values, TableKey.ID_COLUMN, id);
         put(values, TableKey.DEFAULT_TODAY, defaultToday ? "true" : null);
-        put(values, TableKey.PLACEHOLDER, "".equals(placeholder) ? "''" : placeholder);
+        if (table != null || !sharesPlaceholder) {
+            put(values, TableKey.PLACEHOLDER, "".equals(placeholder) ? "''" : placeholder);
+        }
         put(values, TableKey.TOUCH_COLUMN, touch);
         put(values, TableKey.TIMESTAMP_ZONE, timestampZone);
         put(values, TableKey.WHERE, where);

@@ -105,7 +105,7 @@ public record TableSettings(Map<TableKey, String> values, @Nullable Path file) {
                         id,
                         optional(TableKey.KEY_COLUMN),
                         required(TableKey.NUMBER_COLUMN),
-                        placeholder(),
+                        placeholder(optional(TableKey.PLACEHOLDER)),
                         optional(TableKey.SERIES_COLUMN),
                         optional(TableKey.DATE_COLUMN),
                         defaultsToToday(),
@@ -119,9 +119,11 @@ public record TableSettings(Map<TableKey, String> values, @Nullable Path file) {
                 database(login), sequence, columns, databaseName, flag(TableKey.STRICT_GUARD));
     }
 
-    /** It is written as in SQL, so that an empty text is visible. The quotes are optional. */
-    private @Nullable String placeholder() {
-        String value = optional(TableKey.PLACEHOLDER);
+    /**
+     * A placeholder is written as in SQL, so that an empty text is visible. The quotes are
+     * optional.
+     */
+    public static @Nullable String placeholder(@Nullable String value) {
         return value != null && value.matches("(?s)'.*'|\".*\"")
                 ? value.substring(1, value.length() - 1).replace("''", "'")
                 : value;

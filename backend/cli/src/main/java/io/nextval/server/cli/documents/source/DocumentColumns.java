@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param verbatim whether keys and series keep their padding and their capitals
  * @param lineItems whether rows that repeat a number may be line items without evidence of that
+ * @param placeholder what a row without a number has in its place; empty for nothing
  * @param zone gives timestamps their day if the sequence has no TIME ZONE; empty for none
  */
 public record DocumentColumns(
@@ -23,6 +24,7 @@ public record DocumentColumns(
         ExportStates states,
         boolean verbatim,
         boolean lineItems,
+        String placeholder,
         String zone) {
     public DocumentColumns(
             @Nullable String key,
@@ -35,12 +37,30 @@ public record DocumentColumns(
             ExportStates states,
             boolean verbatim,
             boolean lineItems) {
-        this(key, number, code, series, date, state, reason, states, verbatim, lineItems, "");
+        this(key, number, code, series, date, state, reason, states, verbatim, lineItems, "", "");
     }
 
     DocumentColumns inZone(String id) {
         return new DocumentColumns(
-                key, number, code, series, date, state, reason, states, verbatim, lineItems, id);
+                key,
+                number,
+                code,
+                series,
+                date,
+                state,
+                reason,
+                states,
+                verbatim,
+                lineItems,
+                placeholder,
+                id);
+    }
+
+    /** Returns a copy in which this value stands for no number. */
+    public DocumentColumns withPlaceholder(String value) {
+        return new DocumentColumns(
+                key, number, code, series, date, state, reason, states, verbatim, lineItems, value,
+                zone);
     }
 
     public static final DocumentColumns USUAL =

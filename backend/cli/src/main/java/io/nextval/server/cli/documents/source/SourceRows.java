@@ -182,7 +182,7 @@ public final class SourceRows implements Closeable {
             labelledLine = line;
             label = at.labelOf(cells);
         }
-        if (number.isBlank()) {
+        if (number.isBlank() || isPlaceholder(number.strip())) {
             withoutNumber.add(line);
             return;
         } else if (number.length() > CODE_CHARS_MAX) {
@@ -217,6 +217,11 @@ public final class SourceRows implements Closeable {
         row.addAll(at.marksOf(cells, label));
         rows.add(row);
         progress.run();
+    }
+
+    /** No format gives a lone slash. A described table sorts out its own placeholder. */
+    private boolean isPlaceholder(String cell) {
+        return unnumbered == null && (cell.equals("/") || cell.equals(columns.placeholder()));
     }
 
     private Account.State state(List<String> cells, long line) throws BadCell {

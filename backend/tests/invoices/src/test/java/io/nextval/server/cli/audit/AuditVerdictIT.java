@@ -90,6 +90,20 @@ final class AuditVerdictIT {
     }
 
     @Test
+    void leavesOutTheDraftsOfAnExportThatHaveAPlaceholder() throws IOException {
+        String rows = "code,date,customer\n%s,,Birch Ltd\nR2026-1,2026-03-17,Alder Ltd\n";
+        String leftOut = "rows without a number, such as drafts";
+
+        assertThat(compare(rows.formatted("/")).done().out()).contains(leftOut);
+        String drafts = "--documents=" + file(rows.formatted("New"));
+        assertThat(audit("inv", drafts).exitCode()).isEqualTo(1);
+        assertThat(audit("inv", drafts, "--placeholder=New").done().out()).contains(leftOut);
+        String bare = "--documents=" + file("number,date\n0,\n1,2026-03-17\n");
+        assertThat(audit("inv", bare, "--placeholder='0'").done().out()).contains(leftOut);
+        assertThat(audit("inv", "--placeholder=New").err()).contains("applies only to");
+    }
+
+    @Test
     void namesEverythingElseThatItDidNotCompare() throws IOException {
         assertThat(verdict(compare("code,date,key,state\nR2026-1,2026-03-17,k,settled\n").done()))
                 .isEqualTo("No gaps: 1 settled. " + AGREE);
