@@ -5,6 +5,7 @@ import io.nextval.numbering.sql.columns.DateType;
 import io.nextval.numbering.sql.columns.DateType.Form;
 import io.nextval.numbering.sql.columns.TableDescription;
 import io.nextval.numbering.sql.database.Database;
+import io.nextval.numbering.sql.database.TouchColumn;
 
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +18,10 @@ import java.util.List;
 
 /** Tells where the days of a table depend on a time zone that the user has not named. Stateless. */
 final class DateWarnings {
+    private static final String LACKS_OFFSET =
+            " has timestamps without an offset, and such a row cannot be numbered. "
+                    + DateColumn.NAME_THE_ZONE;
+
     private DateWarnings() {}
 
     static List<String> of(Database database, TableDescription table, DateColumn dates)
@@ -28,17 +33,19 @@ final class DateWarnings {
         }
         String date = "the date " + table.date().sql() + " of " + table.name();
         ZoneId zone = dates.zone();
+        String ofEveryRow = ofEveryRow(table, dates);
         if (zone == null && type.isCast()) {
             return List.of(
                     date
                             + " follows the time zone of the database session, which can differ between machines, because "
                             + dates.lackOfZone());
-        } else if (zone == null && (type.form().isZoned() || type.form().isLocal())) {
+        } else if (ofEveryRow != null) {
+            return List.of(ofEveryRow);
+        } else if (type.form() == Form.ZONED && namesUnusedZone(database, table, type)) {
             return List.of(
-                    "no row can be numbered: "
+                    "timestamp-zone has no effect, because "
                             + date
-                            + " is a timestamp, and "
-                            + dates.lackOfZone());
+                            + " has a time zone. Check that the application writes it with its offset, or sets its zone on each connection, and remove that setting");
         } else if (type.timestampZone() != null || type.form().isZoned()) {
             return List.of();
         } else if (type.form() == Form.SQLITE_DAY) {
@@ -48,14 +55,39 @@ final class DateWarnings {
                                     .formatted(date, ZoneId.systemDefault()))
                     : List.of();
         }
-        return zone != null
-                        && !zone.normalized().equals(ZoneOffset.UTC)
-                        && (type.form().isLocal() || mayLackOffset(sample(database, table, type)))
-                ? List.of(
-                        date
-                                + " has timestamps without an offset, and such a row cannot be numbered. "
-                                + DateColumn.NAME_THE_ZONE)
+        return isLocal(zone) && mayLackOffset(sample(database, table, type))
+                ? List.of(date + LACKS_OFFSET)
                 : List.of();
+    }
+
+    /** Returns why the type of the date lets no row be numbered; null if it does not. */
+    static @Nullable String ofEveryRow(TableDescription table, DateColumn dates) {
+        if (table.date() == null
+                || !(table.date().type() instanceof DateType type)
+                || type.isCast()) {
+            return null;
+        }
+        String date = "the date " + table.date().sql() + " of " + table.name();
+        if (dates.zone() == null && (type.form().isZoned() || type.form().isLocal())) {
+            return "no row can be numbered: " + date + " is a timestamp, and " + dates.lackOfZone();
+        }
+        return type.form().isLocal() && type.timestampZone() == null && isLocal(dates.zone())
+                ? date + LACKS_OFFSET
+                : null;
+    }
+
+    private static boolean isLocal(@Nullable ZoneId zone) {
+        return zone != null && !zone.normalized().equals(ZoneOffset.UTC);
+    }
+
+    /** A zone other than UTC suggests that the application writes local times. */
+    private static boolean namesUnusedZone(Database database, TableDescription table, DateType type)
+            throws SQLException {
+        if (!isLocal(type.timestampZone())) {
+            return false;
+        }
+        TouchColumn touch = TouchColumn.of(table, database.probes());
+        return touch == null || !touch.needsZone();
     }
 
     private static boolean mayLackOffset(@Nullable Object sample) {

@@ -146,6 +146,15 @@ public final class SqlTable implements DocumentTable {
         return warnings;
     }
 
+    /** Throws 42804 if a time zone is missing for every row. Call {@link #useZone} first. */
+    public void requireReadableDates() throws SQLException {
+        DateColumn dates = queries.dates();
+        String problem = dates == null ? null : DateWarnings.ofEveryRow(table, dates);
+        if (problem != null) {
+            throw new SQLException(problem, "42804");
+        }
+    }
+
     @Override
     public List<Document> withKeys(List<UUID> keys) throws SQLException {
         return spellings.unified(

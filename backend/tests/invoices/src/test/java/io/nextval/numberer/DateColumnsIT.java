@@ -53,6 +53,9 @@ final class DateColumnsIT {
     private static final ZoneId BERLIN = ZoneId.of("Europe/Berlin");
     private static final String IN_BERLIN = YEARLY + " TIME ZONE 'Europe/Berlin'";
 
+    /** It is an instant, and takes no timestamp-zone. */
+    private static final String MYSQL_TIMESTAMP = "timestamp(6) NULL";
+
     /** The last second of 2025 in Berlin, and the first of 2026. */
     private static final List<String> NEW_YEAR =
             List.of("2025-12-31 22:59:59", "2025-12-31 23:00:00");
@@ -74,9 +77,7 @@ final class DateColumnsIT {
                 List.of(Engine.MYSQL, Engine.MARIADB, Engine.MARIADB_WITH_MYSQL_DRIVER)) {
             all.add(
                     Arguments.of(
-                            engine,
-                            "timestamp(6) NULL",
-                            "CONVERT_TZ('%s', '+00:00', @@time_zone)"));
+                            engine, MYSQL_TIMESTAMP, "CONVERT_TZ('%s', '+00:00', @@time_zone)"));
             all.add(Arguments.of(engine, "datetime(6)", "'%s'"));
             all.add(Arguments.of(engine, "varchar(40)", "'%s'"));
         }
@@ -116,7 +117,7 @@ final class DateColumnsIT {
         return DocumentNumberer.of(inHonolulu(engine, url), "invoice", "id", "code");
     }
 
-    private SqlTable table(Engine engine, String url) throws SQLException {
+    private SqlTable table(Engine engine, String url, String type) throws SQLException {
         Connections connections = Connections.of(inHonolulu(engine, url));
         SqlTable table =
                 new SqlTable(
@@ -130,7 +131,7 @@ final class DateColumnsIT {
                                         null,
                                         "issued",
                                         false,
-                                        ZoneOffset.UTC,
+                                        type.equals(MYSQL_TIMESTAMP) ? null : ZoneOffset.UTC,
                                         "1 = 1",
                                         "1 = 1",
                                         null,
@@ -147,8 +148,12 @@ final class DateColumnsIT {
             throws Exception {
         String url = create(engine, type, format, NEW_YEAR);
         cluster(IN_BERLIN);
+        DocumentNumberer.Builder invoices = invoices(engine, url).date("issued");
         DocumentNumberer numberer =
-                lab.start(invoices(engine, url).date("issued").timestampZone(ZoneOffset.UTC));
+                lab.start(
+                        type.equals(MYSQL_TIMESTAMP)
+                                ? invoices
+                                : invoices.timestampZone(ZoneOffset.UTC));
 
         assertThat(number(numberer, 1)).isEqualTo("2025-1");
         assertThat(number(numberer, 2)).isEqualTo("2026-1");
@@ -168,7 +173,7 @@ final class DateColumnsIT {
                                 NEW_YEAR.get(1),
                                 "2026-01-01 22:59:59",
                                 "2026-01-01 23:00:00"));
-        SqlTable table = table(engine, url);
+        SqlTable table = table(engine, url, type);
         List<Document> due = table.due(9);
         LocalDate newYear = LocalDate.of(2026, 1, 1);
         assertThat(table.dueBefore(due.get(2), 9)).extracting(Document::id).containsExactly(1L);
@@ -200,6 +205,35 @@ final class DateColumnsIT {
         DocumentNumberer named =
                 lab.start(invoices(engine, url).date("issued").timestampZone(BERLIN));
         assertThat(number(named, 1)).isEqualTo("2025-1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"MYSQL", "MARIADB"})
+    void aTimestampOfMySqlAllowsOnlyTheZoneOfTheServer(Engine engine) throws Exception {
+        String url = create(engine, "timestamp NULL", "'%s'", List.of());
+        cluster(IN_BERLIN);
+        String before = rows(url, "SELECT @@global.time_zone").get(0);
+        execute(url, "SET GLOBAL time_zone = '+01:00'", "ALTER TABLE invoice ADD seen datetime");
+        try {
+            execute(url, "INSERT INTO invoice (id, issued) VALUES (1, '2026-01-01 00:05')");
+            DocumentNumberer.Builder invoices = invoices(engine, url).date("issued");
+            assertThatThrownBy(() -> lab.start(invoices.timestampZone(BERLIN))) // in summer
+                    .hasMessageContainingAll("timestamp-zone", "DATETIME");
+            assertThat(number(lab.start(invoices.timestampZone(ZoneOffset.ofHours(1))), 1))
+                    .isEqualTo("2026-1");
+            assertThat(number(lab.start(invoices.timestampZone(BERLIN).touchColumn("seen")), 1))
+                    .isEqualTo("2026-1");
+        } finally {
+            execute(url, "SET GLOBAL time_zone = '" + before + "'");
+        }
+    }
+
+    @Test
+    void warnsOfAZoneThatATimestampWithAnOffsetIgnores() throws Exception {
+        String url = create(Engine.POSTGRESQL, "timestamptz", "'%s+00'", NEW_YEAR);
+        cluster(IN_BERLIN);
+        lab.start(lab.invoices(url).date("issued").timestampZone(BERLIN));
+        lab.awaitLogged("timestamp-zone has no effect");
     }
 
     @Test

@@ -9,7 +9,12 @@ import org.jspecify.annotations.Nullable;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.Month;
+import java.time.Year;
 import java.time.ZoneId;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -77,6 +82,22 @@ record DateTypes(Probes probes, String product) {
             if (form != null
                     && form.isZoned()
                     && sql.matches("(?is).*\\b" + Pattern.quote(column.getKey()) + "\\b.*")) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Whether MySQL's default time zone has another offset than this one, in winter or summer. */
+    boolean serverDiffersFrom(ZoneId zone) throws SQLException {
+        for (Month month : List.of(Month.JANUARY, Month.JULY)) {
+            LocalDateTime noon = Year.now(zone).atMonth(month).atDay(15).atTime(LocalTime.NOON);
+            String sql =
+                    "SELECT TIMESTAMPDIFF(SECOND, '%1$s', CONVERT_TZ('%1$s', '+00:00', @@global.time_zone)) <> %2$s"
+                            .formatted(
+                                    noon.toLocalDate() + " 12:00:00",
+                                    zone.getRules().getOffset(noon).getTotalSeconds());
+            if (probes.holds(sql)) {
                 return true;
             }
         }

@@ -134,7 +134,18 @@ public record JdbcColumns(
                         escaped.apply(order),
                         null,
                         warnings);
-        TouchColumn unused = TouchColumn.of(description, probes);
+        TouchColumn touched = TouchColumn.of(description, probes);
+        if (timestampZone != null
+                && (touched == null || !touched.needsZone())
+                && dates != null
+                && dates.type() instanceof DateType type
+                && type.form() == DateType.Form.MYSQL_ZONED) {
+            require(
+                    !new DateTypes(probes, product).serverDiffersFrom(timestampZone),
+                    type.source(),
+                    "is a TIMESTAMP, which the server converts from the time zone of each connection, by default not %s. So timestamp-zone cannot apply to it. If the application writes local times without setting that zone on its connections, change the column to DATETIME. Otherwise remove timestamp-zone (timestampZone in Java)"
+                            .formatted(timestampZone));
+        }
         return description;
     }
 

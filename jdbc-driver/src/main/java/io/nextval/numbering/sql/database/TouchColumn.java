@@ -113,6 +113,11 @@ public final class TouchColumn {
                 UNSUITABLE);
     }
 
+    /** Whether the column has no time zone of its own, and so needs that of the description. */
+    public boolean needsZone() {
+        return !form.isZoned();
+    }
+
     /** The item of a SET clause. It changes when the zone's offset does. */
     public String assignment() {
         return touch.sql() + " = " + now();
