@@ -46,6 +46,7 @@ public final class Numberer {
     private static final int UNSORTED_MAX = 2 * Batches.ROWS_MAX;
 
     final Parts parts;
+    final TakenNumbers takenNumbers;
     private final OpenNumbers openNumbers;
     private final NumberingPass pass;
     private final Search search;
@@ -136,7 +137,9 @@ public final class Numberer {
                                 intervalNanos));
         KeyColumn keys = new KeyColumn(parts);
         this.openNumbers = new OpenNumbers(parts, keys);
-        this.pass = new NumberingPass(parts, keys, new DateOrder(parts, host.numberers));
+        this.takenNumbers = new TakenNumbers(parts, host.numberers);
+        this.pass =
+                new NumberingPass(parts, keys, new DateOrder(parts, host.numberers), takenNumbers);
         this.task = numbering.task(this::step);
         this.search = new Search(parts, this::searched);
         this.action =

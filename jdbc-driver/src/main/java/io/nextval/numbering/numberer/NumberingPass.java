@@ -38,6 +38,7 @@ final class NumberingPass {
     private final DueRows rows;
     private final KeyColumn keys;
     private final DateOrder dateOrder;
+    private final TakenNumbers taken;
 
     /** The lanes whose last draw failed. */
     private final Set<Lane> stopped = new HashSet<>();
@@ -45,13 +46,14 @@ final class NumberingPass {
     /** Of the current pass. */
     private ReadStart start;
 
-    NumberingPass(Numberer.Parts parts, KeyColumn keys, DateOrder dateOrder) {
+    NumberingPass(Numberer.Parts parts, KeyColumn keys, DateOrder dateOrder, TakenNumbers taken) {
         this.parts = parts;
         this.table = parts.table();
         this.backlog = parts.backlog();
         this.rows = parts.rows();
         this.keys = keys;
         this.dateOrder = dateOrder;
+        this.taken = taken;
         this.start = backlog.startRead();
     }
 
@@ -111,10 +113,11 @@ final class NumberingPass {
             SequenceName name, List<Document> documents, Set<Object> listed, Set<Object> locked)
             throws SQLException {
         Sequence sequence = parts.sequences().forDrawing(name);
+        List<Document> allowed = withoutStoppedSeries(sequence, documents);
         List<Document> inTurn =
                 sequence.datesInOrder()
-                        ? dateOrder.withoutOvertakers(sequence, documents)
-                        : withoutLocked(documents, locked);
+                        ? dateOrder.withoutOvertakers(sequence, allowed)
+                        : withoutLocked(allowed, locked);
         if (inTurn.isEmpty()) {
             return List.of();
         }
@@ -126,6 +129,24 @@ final class NumberingPass {
             hold(draws.held);
         }
         return draws.numbers;
+    }
+
+    /** Parks the rows whose counter may be behind another table. */
+    private List<Document> withoutStoppedSeries(Sequence sequence, List<Document> documents)
+            throws SQLException {
+        List<Document> allowed = new ArrayList<>(documents);
+        for (Map.Entry<String, SQLException> each :
+                taken.stoppedSeries(sequence.name()).entrySet()) {
+            List<Document> waiting =
+                    documents.stream()
+                            .filter(row -> row.seriesOrEmpty().equals(each.getKey()))
+                            .filter(row -> !taken.contains(row))
+                            .toList();
+            if (allowed.removeAll(Set.copyOf(waiting))) {
+                park(waiting, each.getValue());
+            }
+        }
+        return allowed;
     }
 
     /**
@@ -242,6 +263,7 @@ final class NumberingPass {
     }
 
     private void refuseNumber(Draw draw, SQLException e) {
+        taken.refused(draw, e);
         NumberRef number = draw.number();
         rows.refuse(
                 draw.row().id(),

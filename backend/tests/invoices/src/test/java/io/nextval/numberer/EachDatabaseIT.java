@@ -20,10 +20,12 @@ import io.nextval.integrations.Postgres;
 import io.nextval.jdbc.DocumentNumberer;
 import io.nextval.mariadb.MariaDb;
 import io.nextval.numberer.Engines.Engine;
+import io.nextval.testkit.Sql;
 
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.EnumSource.Mode;
 
@@ -354,5 +356,59 @@ final class EachDatabaseIT {
             statement.execute("SELECT count(*) FROM invoice");
         }
         return connection;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"MARIADB, 1020", "MYSQL, 1412"})
+    void anOutdatedSnapshotIsRetriedAndRefusesNoRow(Engine engine, int error) throws Exception {
+        String url = create(engine);
+        execute(
+                url,
+                "INSERT INTO invoice (id) VALUES (1)",
+                "DROP TABLE IF EXISTS attempt",
+                "CREATE TABLE attempt (n int) ENGINE = MEMORY", // outlasts the rollback
+                """
+                CREATE TRIGGER conflict BEFORE UPDATE ON invoice FOR EACH ROW \
+                IF NOT EXISTS (SELECT 1 FROM attempt) THEN INSERT INTO attempt VALUES (1); \
+                SIGNAL SQLSTATE 'HY000' SET MYSQL_ERRNO = %s; END IF"""
+                        .formatted(error));
+
+        assertThat(number(lab.start(lab.invoices(url)), 1)).isEqualTo("INV-1");
+        assertThat(Sql.rows(url, "SELECT n FROM attempt")).containsExactly("1");
+        assertThat(lab.logged).noneMatch(line -> line.contains("cannot be numbered"));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = "MARIADB_WITH_MYSQL_DRIVER", mode = Mode.EXCLUDE)
+    void aNumberThatAnotherRowHasStopsTheOtherTablesUntilTheCounterHasPassed(Engine engine)
+            throws Exception {
+        String columns = "id bigint PRIMARY KEY, uid varchar(36), code varchar(20) UNIQUE";
+        String url = create(engine, columns);
+        execute(url, "DROP TABLE IF EXISTS refund", "CREATE TABLE refund (" + columns + ")");
+        String due = "INSERT INTO %s (id, uid) VALUES (9, '%s')";
+        execute(
+                url,
+                "INSERT INTO invoice (id, code) VALUES (1, 'INV-1'), (2, 'INV-2')",
+                due.formatted("invoice", UUID.randomUUID()));
+        DocumentNumberer invoices = lab.start(lab.invoices(url).keyColumn("uid"));
+        DocumentNumberer refunds =
+                lab.start(
+                        DocumentNumberer.of(lab.pool(url), "refund", "id", "code")
+                                .keyColumn("uid"));
+        assertThatThrownBy(() -> number(invoices, 9)).hasMessageContaining("INV-1");
+
+        execute(url, due.formatted("refund", UUID.randomUUID()));
+        refunds.committed(9);
+        await().atMost(Lab.LONG)
+                .until(
+                        () ->
+                                lab.logged.toString().contains("may be behind")
+                                        || !Sql.rows(url, "SELECT code FROM refund").contains(""));
+        assertThat(Sql.rows(url, "SELECT code FROM refund")).containsExactly("");
+
+        cluster(statement(lab.awaitLogged("may be behind"), "Nextval"));
+        cluster("SELECT advance('inv', 2)");
+        assertThat(number(invoices, 9)).isEqualTo("INV-3");
+        assertThat(number(refunds, 9)).isEqualTo("INV-4");
     }
 }

@@ -22,7 +22,9 @@ import java.util.function.Function;
  * rather than trust a version, because drivers and proxies report wrong ones. Thread-safe.
  */
 public final class Database {
-    private static final int MYSQL_LOCK_TIMEOUT = 1205;
+    /** A row is newer than the snapshot, a lock has timed out, and an index is newer. */
+    private static final Set<Integer> MYSQL_CONFLICTS = Set.of(1020, 1205, 1412);
+
     private static final String READ_ONLY = "25006";
     private static final int MYSQL_UNKNOWN_VARIABLE = 1193;
     private static final int SQLITE_ERROR = 1;
@@ -310,7 +312,7 @@ public final class Database {
     public boolean isConflict(SQLException error) throws SQLException {
         return SqlStates.of(error).matches("40001|40P01|55P03|HYT00")
                 || (product().matches("MySQL|MariaDB")
-                        && error.getErrorCode() == MYSQL_LOCK_TIMEOUT)
+                        && MYSQL_CONFLICTS.contains(error.getErrorCode()))
                 || (product().equals("SQLite")
                         && (error.getErrorCode() == SQLITE_BUSY
                                 || error.getErrorCode() == SQLITE_LOCKED));

@@ -40,7 +40,7 @@ import java.util.function.Consumer;
  */
 public final class CounterComparison implements AutoCloseable {
     private static final String MOVE_FORWARD =
-            "Run nextval attach to move the counters forward before you start the numbering";
+            "Stop any code that still gives numbers. Run nextval attach --apply with all tables of the sequence to move the counters forward, and add --take-over-again if they are attached already";
 
     private static final Codec<Advance> ADVANCES =
             new Codec<>() {
@@ -107,15 +107,21 @@ public final class CounterComparison implements AutoCloseable {
         }
     }
 
-    /** As {@link #warnings}, but only for the counters that are behind one table. */
+    /**
+     * As {@link #warnings}, but only for the counters that are behind one table.
+     *
+     * @param readsAll false to read only the numbered rows with the greatest ids
+     */
     public static List<String> behind(
             Connection cluster,
             SequenceName sequence,
             SequenceDefinition definition,
-            SqlTable table)
+            SqlTable table,
+            boolean readsAll)
             throws SQLException {
         try (CounterComparison comparison = new CounterComparison(cluster, sequence, definition)) {
-            comparison.compare(List.of(table), true);
+            comparison.numbers.read(table, new RowCounts(""), readsAll);
+            comparison.compare(List.of(), true);
             return comparison.behind(MOVE_FORWARD);
         }
     }

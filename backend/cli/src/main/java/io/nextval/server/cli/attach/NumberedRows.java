@@ -22,6 +22,7 @@ final class NumberedRows {
     private final SqlTable rows;
     private final String scope;
     private @Nullable Object last;
+    private boolean descends;
 
     private NumberedRows(SqlTable rows, String scope) {
         this.rows = rows;
@@ -77,6 +78,14 @@ final class NumberedRows {
         boolean unused = pages.read(id + " IS NULL", null, Integer.MAX_VALUE, sink);
     }
 
+    /** Reads one page, from the greatest id down. */
+    static void forEachNewest(SqlTable rows, Consumer<Document> sink) throws SQLException {
+        NumberedRows page = new NumberedRows(rows, rows.description().scope());
+        page.descends = true;
+        boolean unused =
+                page.read(rows.description().id().sql() + " IS NOT NULL", null, PAGE_ROWS, sink);
+    }
+
     /** Returns whether the page was full. */
     private boolean read(
             String condition, @Nullable Object after, int limit, Consumer<Document> sink)
@@ -90,6 +99,7 @@ final class NumberedRows {
                         + where
                         + " ORDER BY "
                         + table.id().sql()
+                        + (descends ? " DESC" : "")
                         + (hasLimit ? " LIMIT " + limit : "");
         Connections.Work<Integer> page =
                 connection -> {

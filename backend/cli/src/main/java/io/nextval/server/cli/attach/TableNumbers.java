@@ -25,6 +25,7 @@ import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 
 /** The numbers of a sequence's rows and its counters' positions, sorted by counter. One thread. */
 final class TableNumbers implements Iterable<TableNumbers.Item>, AutoCloseable {
@@ -106,12 +107,15 @@ final class TableNumbers implements Iterable<TableNumbers.Item>, AutoCloseable {
 
     /** Adds the next table. */
     void read(SqlTable table, RowCounts counts) throws SQLException {
+        read(table, counts, true);
+    }
+
+    /** Adds the next table, or only its newest rows. */
+    void read(SqlTable table, RowCounts counts, boolean readsAll) throws SQLException {
         tables.add(counts);
         table.useZone(numbering.zone().isEmpty() ? null : ZoneId.of(numbering.zone()));
         boolean isText = table.shape().storesText();
-        NumberedRows.forEach(
-                table,
-                table.description().scope(),
+        Consumer<Document> sink =
                 row -> {
                     String text = requireNonNullElse(row.number(), "");
                     Item item = item(row, text, isText, false);
@@ -129,7 +133,12 @@ final class TableNumbers implements Iterable<TableNumbers.Item>, AutoCloseable {
                         String problem = row.problem() == null ? "" : ", and " + row.problem();
                         unfit.add(() -> "id " + row.id() + counts.place + " has " + text + problem);
                     }
-                });
+                };
+        if (readsAll) {
+            NumberedRows.forEach(table, table.description().scope(), sink);
+        } else {
+            NumberedRows.forEachNewest(table, sink);
+        }
     }
 
     /** Adds the rows of the last table that are outside its description, and fit the format. */

@@ -1,8 +1,11 @@
 package io.nextval.server.cli.number;
 
 import io.nextval.numbering.Document;
+import io.nextval.numbering.SequenceName;
 import io.nextval.numbering.SqlStates;
+import io.nextval.numbering.ledger.Ledger;
 import io.nextval.numbering.sql.SqlTable;
+import io.nextval.numbering.sql.TableOwner;
 import io.nextval.numbering.sql.columns.KeyType;
 import io.nextval.numbering.sql.columns.TableDescription;
 import io.nextval.server.cli.tables.InvoiceTable;
@@ -30,6 +33,40 @@ record CheckedTable(SqlTable rows, @Nullable Channels channels) {
         return new CheckedTable(
                 new SqlTable(pool, description, description.shape()::createStatement),
                 pool.isPostgres() ? Channels.of(table, pool) : null);
+    }
+
+    /** As {@link #of}, for a table that will draw numbers. */
+    static CheckedTable forDrawing(InvoiceTable table, Resources resources) throws SQLException {
+        DatabasePool pool = resources.pool(table);
+        CheckedTable checked = of(table, pool);
+        checked.requireReadableDates(table, resources);
+        TableOwner owner =
+                new TableOwner() {
+                    @Override
+                    public String createStatement(SequenceName sequence) {
+                        return checked.rows.createStatement(sequence);
+                    }
+
+                    @Override
+                    public void prepare(SequenceName sequence) throws SQLException {
+                        resources.counterCheck(table).require(table);
+                    }
+                };
+        return new CheckedTable(
+                new SqlTable(pool, checked.rows.description(), owner), checked.channels);
+    }
+
+    private void requireReadableDates(InvoiceTable table, Resources resources) throws SQLException {
+        Ledger.Sequence sequence;
+        try {
+            sequence = rows.needsZone() ? resources.ledger().describe(table.sequenceName()) : null;
+        } catch (SQLException e) {
+            return; // The numbering meets the same error, and knows whether to wait.
+        }
+        if (sequence != null) {
+            rows.useZone(sequence.zone());
+            rows.requireReadableDates();
+        }
     }
 
     /** As {@link #of}, for a command that does not wait for the database. */

@@ -128,8 +128,12 @@ public record Jobs(Resources resources, Duration patience, Streams streams) {
     }
 
     private Running add(InvoiceTable table, SingleRun run) {
-        CheckedTable checked = CheckedTable.orFail(table, resources.pool(table));
-        FirstStart.check(resources, table, checked.rows());
+        CheckedTable checked;
+        try {
+            checked = CheckedTable.forDrawing(table, resources);
+        } catch (SQLException e) {
+            throw CheckedTable.failure(table, e);
+        }
         AtomicLong completed = new AtomicLong();
         Numberer numberer =
                 run.add(

@@ -78,7 +78,7 @@ public final class NumberService {
         boolean isFirst = true;
         do {
             try {
-                number(table, CheckedTable.of(described, resources.pool(described)), workers);
+                number(table, CheckedTable.forDrawing(described, resources), workers);
                 return;
             } catch (SQLException e) {
                 if (isFirst && !CheckedTable.isOutage(e)) {
@@ -94,7 +94,6 @@ public final class NumberService {
     }
 
     private void number(Table table, CheckedTable checked, Workers workers) {
-        FirstStart.check(resources, table.described, checked.rows());
         Channels channels = checked.channels();
         if (channels != null && Poolers.dropNotifications(channels.pool())) {
             Resources.LOG.info(

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.nextval.jdbc.NextvalDriver;
 import io.nextval.numbering.Log;
+import io.nextval.numbering.SequenceName;
 import io.nextval.numbering.ledger.AccountCalls;
 import io.nextval.numbering.ledger.ClusterLedger;
 import io.nextval.numbering.ledger.Connector;
@@ -22,6 +23,7 @@ import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** The cluster, the databases and the log that the tables of one command share. Thread-safe. */
 public final class Resources implements AutoCloseable {
@@ -30,6 +32,7 @@ public final class Resources implements AutoCloseable {
     private final List<InvoiceTable> tables;
     private final UrlConnector cluster;
     private final Map<SourceDatabase, DatabasePool> pools = new HashMap<>();
+    private final Map<SequenceName, CounterCheck> counterChecks = new ConcurrentHashMap<>();
     private final Log log = new Log(message -> LOG.warn("{}", message));
 
     /** Neither the cluster nor a database need be reachable. */
@@ -59,6 +62,18 @@ public final class Resources implements AutoCloseable {
 
     Ledger ledger() {
         return new ClusterLedger(new AccountCalls(cluster, log), new KeyedDraws(cluster, log));
+    }
+
+    /** Returns the check that all tables of this table's sequence share. */
+    CounterCheck counterCheck(InvoiceTable table) {
+        return counterChecks.computeIfAbsent(
+                table.sequenceName(),
+                name ->
+                        new CounterCheck(
+                                this,
+                                tables.stream()
+                                        .filter(each -> each.sequenceName().equals(name))
+                                        .toList()));
     }
 
     DatabasePool pool(InvoiceTable table) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.nextval.server.cli.number.Shop.Outcome;
+import io.nextval.testkit.FreePorts;
 import io.nextval.testkit.Sql;
 
 import org.junit.jupiter.api.AfterAll;
@@ -83,6 +84,90 @@ final class KeyedJobsIT {
 
         assertThat(run(shop, 2, "--once")).contains("behind the table", "Run nextval attach");
         assertThat(shop.accounts()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"behind_first, true, 0", "behind_last, false, 0", "behind_later, false, 1"})
+    void aCounterThatIsBehindOneTableStopsAllTablesOfItsSequence(
+            String name, boolean isFirst, int issued) throws Exception {
+        Shop eu = KeyedShops.create(servers, name, "");
+        Shop us = sibling(eu);
+        Shop unrelated = KeyedShops.create(servers, name + "_other", "");
+        eu.insert("acme", "2026-03-02", issued);
+        run(eu, 0, "--once");
+        insertNumbered(eu, issued + 1);
+        us.insert("acme", "2026-03-02", 1);
+        unrelated.insert("acme", "2026-03-02", 1);
+        Shop first = isFirst ? eu : us;
+        String[] options = {
+            "--table-file=" + (isFirst ? us : eu).file(),
+            "--table-file=" + unrelated.file(),
+            "--once"
+        };
+
+        assertThat(run(first, 2, options)).contains("behind the table", "--take-over-again");
+        assertThat(us.codes()).containsExactly("");
+        assertThat(unrelated.codes()).containsExactly("INV-2026-1");
+
+        advance(eu, issued + 1);
+        run(first, 0, options);
+        assertThat(us.codes()).containsExactly("INV-2026-" + (issued + 2));
+    }
+
+    @Test
+    void aServiceWaitsUntilTheCounterHasMovedAndIgnoresADatabaseThatIsDown() throws Exception {
+        Shop eu = KeyedShops.create(servers, "gated", "");
+        Shop us = sibling(eu);
+        Path down = servers.directory().resolve("gated_down.table");
+        Files.writeString(
+                down,
+                Files.readString(eu.file())
+                        .replace(":" + servers.postgresPort(), ":" + FreePorts.next()));
+        insertNumbered(eu, 1);
+        us.insert("acme", "2026-03-02", 1);
+
+        try (Copy copy = new Copy(us, "--table-file=" + down, "--table-file=" + eu.file())) {
+            Duration limit = Duration.ofSeconds(60);
+            await().atMost(limit).until(() -> copy.log().contains("behind the table"));
+            assertThat(us.codes()).containsExactly("");
+            advance(eu, 1);
+            await().atMost(limit).until(() -> !us.codes().contains(""));
+        }
+        assertThat(us.codes()).containsExactly("INV-2026-2");
+    }
+
+    /** Another database for the same sequence. */
+    private static Shop sibling(Shop first) throws Exception {
+        Shop other = KeyedShops.create(servers, first.name() + "_us", "");
+        other.edit("sequence = " + other.name(), "sequence = " + first.name());
+        return other;
+    }
+
+    private static void insertNumbered(Shop shop, int number) throws Exception {
+        shop.execute(
+                "INSERT INTO invoice (tenant, issued_on, code) VALUES ('acme', '2026-03-02', 'INV-2026-%s')"
+                        .formatted(number));
+    }
+
+    private static void advance(Shop shop, int number) throws Exception {
+        Sql.execute(
+                servers.cluster(),
+                "SELECT advance('%s', %s, series => 'acme', on_date => '2026-03-02')"
+                        .formatted(shop.name(), number));
+    }
+
+    @Test
+    void theStartRefusesDatesThatNoRowCanBeNumberedWith() throws Exception {
+        Shop shop = KeyedShops.create(servers, "zoneless", "TIME ZONE 'Europe/Berlin'");
+        shop.execute("ALTER TABLE invoice ALTER issued_on TYPE timestamp");
+
+        assertThat(run(shop, 2, "--once")).contains("Set timestamp-zone");
+        try (Copy copy = new Copy(shop)) {
+            assertThat(copy.awaitExit()).as(copy.log()).isEqualTo(2);
+            assertThat(copy.log()).contains("Set timestamp-zone");
+        }
+        shop.edit("date-column", "timestamp-zone = UTC\ndate-column");
+        run(shop, 0, "--once");
     }
 
     @Test
