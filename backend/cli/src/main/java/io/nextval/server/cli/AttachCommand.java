@@ -150,6 +150,12 @@ final class AttachCommand implements Callable<Integer> {
     private boolean acceptsDowntime;
 
     @Option(
+            names = "--accept-begin-immediate",
+            description =
+                    "State that the application begins each transaction that writes to SQLite with BEGIN IMMEDIATE.")
+    private boolean acceptsBeginImmediate;
+
+    @Option(
             names = "--migration-file",
             paramLabel = "FILE",
             description =
@@ -199,7 +205,8 @@ final class AttachCommand implements Callable<Integer> {
                                 acceptsCountersAhead,
                                 acceptsOutsideNumbers,
                                 acceptsOtherSequences,
-                                acceptsDowntime),
+                                acceptsDowntime,
+                                acceptsBeginImmediate),
                         takesOverAgain,
                         Duration.ofSeconds(timeout));
         try (Connection cluster = connect(target)) {

@@ -54,6 +54,8 @@ final class ConstraintCatalog {
     private static final Pattern CLAUSE =
             Pattern.compile(
                     "(?i)(?:\\bCONSTRAINT\\s++(\\S++)\\s++)?\\b(?:(CHECK|FOREIGN\\s++KEY|AS)\\s*+\\(|REFERENCES\\b)");
+    private static final Pattern CHANGING_ACTION =
+            Pattern.compile("ON (?:DELETE|UPDATE) SET (?:NULL|DEFAULT)|ON UPDATE CASCADE");
 
     /** What the database demands of a row. */
     enum Kind {
@@ -69,10 +71,14 @@ final class ConstraintCatalog {
 
     record Constraint(String name, Kind kind, String sql) {}
 
+    /** A foreign key of MySQL or MariaDB whose referential action changes its columns. */
+    record Cascade(String name, Set<Field> columns, String action) {}
+
     private final TargetTable target;
     private final TableCatalog catalog;
     private final Set<Constraint> all = new LinkedHashSet<>();
     private final Set<String> exclusions = new HashSet<>();
+    private final List<Cascade> cascades = new ArrayList<>();
 
     /** The expressions of the generated columns that depend on the number, in their order. */
     private final Map<Field, String> generated = new LinkedHashMap<>();
@@ -114,6 +120,11 @@ final class ConstraintCatalog {
 
     Set<Constraint> constraints() {
         return all;
+    }
+
+    /** Includes those that do not depend on the number. */
+    List<Cascade> cascades() {
+        return cascades;
     }
 
     Map<Field, String> generated() {
@@ -182,6 +193,12 @@ final class ConstraintCatalog {
                             ? catalog.storedName(item.substring(clause.start(1), clause.end(1)))
                             : column == null ? null : column.name();
             name = name == null ? "unnamed_" + NameAllocator.digest(sql) : name;
+            Matcher action = CHANGING_ACTION.matcher(masked);
+            if (word.startsWith("FOREIGN")
+                    && target.dialect() instanceof MySqlDialect
+                    && action.find()) {
+                cascades.add(new Cascade(name, catalog.mentioned(sql), action.group()));
+            }
             if (word.equals("AS")) {
                 addGenerated(column, sql);
             } else if (!word.isEmpty()) {

@@ -4,6 +4,7 @@ import io.nextval.numbering.Document;
 import io.nextval.numbering.sql.SqlTable;
 import io.nextval.numbering.sql.catalog.TableCatalog.Field;
 import io.nextval.numbering.sql.database.Database;
+import io.nextval.server.cli.attach.ConstraintCatalog.Cascade;
 import io.nextval.server.cli.attach.ConstraintCatalog.Constraint;
 import io.nextval.server.cli.attach.ConstraintCatalog.Kind;
 
@@ -87,7 +88,29 @@ final class Constraints {
                 }
             }
         }
+        checkCascades(accepted, findings);
         return names;
+    }
+
+    /** MySQL and MariaDB run no trigger for a referential action, so the guard cannot refuse it. */
+    private void checkCascades(Request.Accepted accepted, Findings findings) {
+        Set<Field> guarded = new HashSet<>(target.counterFields());
+        guarded.addAll(List.of(target.number(), target.key()));
+        guarded.addAll(
+                target.catalog().mentioned(target.catalog().expanded(target.columns().where())));
+        for (Cascade cascade : catalog.cascades()) {
+            String columns =
+                    cascade.columns().stream()
+                            .filter(guarded::contains)
+                            .map(Field::name)
+                            .collect(Collectors.joining(", "));
+            if (!columns.isEmpty()) {
+                String finding =
+                        "the foreign key %s can change %s of a numbered row by %s, for which the database runs no trigger, and so no guard. Change that action to RESTRICT, or check that it never runs for such a row"
+                                .formatted(cascade.name(), columns, cascade.action());
+                findings.addOfConstraint(findings.doubts, finding, cascade.name(), accepted);
+            }
+        }
     }
 
     /** Returns a number for the newest final row as a literal; null if its text is secret. */

@@ -41,7 +41,12 @@ record MigrationRisks(
             Pattern.compile(
                     "(?i)\\b(now|cur(date|time)|sysdate|unix_timestamp|rand|uuid|user|database)\\s*\\(|\\b(current_|utc_|localtime)(date|time|timestamp|stamp|user)?\\b");
 
-    void check() throws SQLException {
+    /**
+     * Adds the findings.
+     *
+     * @param isAttached whether the application already works beside the numbering
+     */
+    void check(boolean isAttached) throws SQLException {
         for (Step step : migration.steps()) {
             if (step instanceof Step.Online online
                     && online.index() != null
@@ -57,6 +62,12 @@ record MigrationRisks(
         } else if (target.dialect() instanceof PostgresDialect) {
             checkChildren();
             checkPublications();
+        } else {
+            findings.add(
+                    findings.doubts,
+                    "in SQLite, a transaction that reads before it writes fails with \"database is locked\" if the numbering writes in between. The application must begin such transactions with BEGIN IMMEDIATE, and set a busy timeout",
+                    isAttached || accepted.beginImmediate(),
+                    "--accept-begin-immediate");
         }
         if (!target.hasKeyColumn()) {
             findings.notes.add(
@@ -178,6 +189,11 @@ record MigrationRisks(
                     "Galera aborts the table's open transactions at each step, and stops all writes of the cluster while it builds an index. Choose a maintenance window",
                     accepted.downtime(),
                     "--accept-downtime");
+        }
+        if (migration.steps().stream()
+                .anyMatch(step -> step instanceof Step.Online online && online.index() != null)) {
+            findings.notes.add(
+                    "a transaction that has read another table before an index is built, and this table afterwards, can fail with error 1412. The application must retry it");
         }
         if (statements.stream().anyMatch(sql -> sql.startsWith("ALTER")) && !isOnline()) {
             findings.harms.add(

@@ -35,6 +35,7 @@ record MySqlDialect(boolean isMariaDb) implements Dialect {
             Pattern.compile(" (ADD|DROP) (INDEX|COLUMN) (`(?:[^`]|``)++`)");
     private static final String IS_GUARDED = "NOT (@nextval_correction <=> 1)";
     private static final int LOCK_TIMEOUT = 1205;
+    private static final int RECORD_CHANGED = 1020;
     private static final int DEADLOCK = 1213;
     private static final String ONLINE = ", ALGORITHM=INPLACE, LOCK=NONE";
     private static final String TRIGGER =
@@ -137,7 +138,9 @@ record MySqlDialect(boolean isMariaDb) implements Dialect {
 
     @Override
     public boolean isBusy(SQLException error) {
-        return error.getErrorCode() == LOCK_TIMEOUT || error.getErrorCode() == DEADLOCK;
+        return error.getErrorCode() == LOCK_TIMEOUT
+                || error.getErrorCode() == DEADLOCK
+                || error.getErrorCode() == RECORD_CHANGED;
     }
 
     /** An invisible column leaves {@code SELECT *} and INSERT without a column list as they are. */

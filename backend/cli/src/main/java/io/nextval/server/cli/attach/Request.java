@@ -53,6 +53,7 @@ public record Request(
      * @param outsideNumbers whether the rows outside {@code where} have numbers of their own
      * @param otherSequences whether no row can meet both {@code where} and that of another sequence
      * @param downtime whether a step may abort the application's transactions
+     * @param beginImmediate whether the application's writers use SQLite's BEGIN IMMEDIATE
      */
     public record Accepted(
             boolean oldNumbers,
@@ -61,5 +62,6 @@ public record Request(
             boolean countersAhead,
             boolean outsideNumbers,
             boolean otherSequences,
-            boolean downtime) {}
+            boolean downtime,
+            boolean beginImmediate) {}
 }

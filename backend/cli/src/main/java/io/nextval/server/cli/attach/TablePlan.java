@@ -250,7 +250,8 @@ final class TablePlan {
         report.details(
                 "Takeover, which only --apply runs", migration.script(takeover).lines().toList());
 
-        new MigrationRisks(target, migration, request.accepted(), findings).check();
+        new MigrationRisks(target, migration, request.accepted(), findings)
+                .check(isAttached() || counts.hasDrawn);
         SharedRows shared = new SharedRows(target, counters, findings);
         claimsOtherRows = shared.checkOtherSequences(request);
         if (isGuardedWithKey()
@@ -275,6 +276,12 @@ final class TablePlan {
         if (privileges.hideReplication()) {
             summary.add(
                     "Not checked: whether the server is a replica, which this user may not ask.");
+        }
+        if (target.dialect() instanceof MySqlDialect
+                && target.counterFields().stream()
+                        .anyMatch(field -> field.type().startsWith("timestamp"))) {
+            summary.add(
+                    "Not checked: that the application's connections have the time zone of the times that it writes. See docs/reference/table-file.md#dates.");
         }
         summary.add(
                 "Not checked: the application's own statements. Run its tests on an attached staging copy.");

@@ -236,7 +236,7 @@ abstract class AbstractFindingsIT extends AbstractTakeoverIT {
     /** Returns the output of a command without {@code --show-sql}, which must fit one screen. */
     private static String screen(Site site, int exitCode, String... options) {
         List<String> all = new ArrayList<>(List.of(options));
-        all.add(YEARLY);
+        all.addAll(List.of(YEARLY, Site.IMMEDIATE));
         Site.Result result = site.launch("attach", site.invoice(all.toArray(String[]::new)));
         assertThat(result.code()).as(result.text()).isEqualTo(exitCode);
         assertThat(result.text().lines()).hasSizeLessThanOrEqualTo(24);

@@ -3,15 +3,22 @@ package io.nextval.server.cli.attach;
 import static io.nextval.server.cli.attach.Site.YEARLY;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nextval.testkit.FreePorts;
 import io.nextval.testkit.Sql;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import java.nio.file.Files;
+import java.nio.file.StandardOpenOption;
+import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.List;
 
 /** What MySQL and MariaDB have in common. */
@@ -142,6 +149,96 @@ abstract class AbstractMySqlAttachIT extends AbstractGuardIT {
         String output = applies ? site.apply(YEARLY) : site.run(0, "attach", site.invoice(YEARLY));
         assertThat(indexes(site).contains("to-parent|tenant")).isEqualTo(applies);
         assertWayBackRestores(site, output, "to-parent|tenant");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "1, tenant, ON DELETE SET NULL, 1",
+        "2, tenant, ON DELETE RESTRICT ON UPDATE CASCADE, 1",
+        "3, status, ON UPDATE SET NULL, 1",
+        "4, uid, ON DELETE CASCADE ON UPDATE CASCADE, 1",
+        "5, tenant, ON DELETE CASCADE, 0",
+        "6, note, ON DELETE SET NULL, 0"
+    })
+    void aReferentialActionThatPassesTheGuardIsAFinding(
+            int id, String column, String action, int exitCode) throws Exception {
+        Site site = site("action" + id, "code varchar(40), uid varchar(36), note varchar(20)");
+        site.execute(
+                "CREATE TABLE parent (name varchar(36) PRIMARY KEY)",
+                "ALTER TABLE invoice ADD CONSTRAINT of_parent FOREIGN KEY (%s) REFERENCES parent (name) %s"
+                        .formatted(column, action));
+        String where = "--where=status <> 'quote'";
+        String key = "--key-column=uid";
+        String output = site.run(exitCode, "attach", site.invoice(YEARLY, where, key));
+        if (exitCode != 0) {
+            assertThat(output)
+                    .contains("can change " + column + " of a numbered row", "runs no trigger");
+            site.run(
+                    0, "attach", site.invoice(YEARLY, where, key, "--accept-constraint=of_parent"));
+        }
+    }
+
+    @Test
+    void namesTheErrorOfATransactionThatIsOlderThanAnIndex() throws Exception {
+        Site site = site("older");
+        site.insertOld("acme", 1);
+        site.execute("CREATE TABLE customer (id int)");
+        try (Connection application = DriverManager.getConnection(site.database());
+                Statement statement = application.createStatement()) {
+            statement.execute("START TRANSACTION WITH CONSISTENT SNAPSHOT");
+            statement.execute("SELECT id FROM customer");
+            assertThat(site.apply(YEARLY)).contains("error 1412");
+            assertThatThrownBy(
+                            () ->
+                                    statement.execute(
+                                            "SELECT nextval_key FROM invoice WHERE nextval_key = 'x'"))
+                    .isInstanceOfSatisfying(
+                            SQLException.class, e -> assertThat(e.getErrorCode()).isEqualTo(1412));
+        }
+        assertThat(site.apply()).doesNotContain("1412");
+    }
+
+    @Test
+    void retriesAStepAfterAConflictOfSnapshots() throws Exception {
+        Site site = site("snapshots");
+        site.insertDue();
+        site.execute(
+                """
+                CREATE TRIGGER conflict BEFORE UPDATE ON invoice FOR EACH ROW \
+                IF @has_failed IS NULL THEN SET @has_failed = 1; \
+                SIGNAL SQLSTATE 'HY000' SET MYSQL_ERRNO = 1020; END IF""");
+        assertThatThrownBy(() -> site.execute("UPDATE invoice SET status = 'paid'"))
+                .isInstanceOfSatisfying(
+                        SQLException.class, e -> assertThat(e.getErrorCode()).isEqualTo(1020));
+        site.apply(YEARLY);
+        assertThat(site.rows("SELECT id FROM invoice WHERE nextval_key IS NOT NULL"))
+                .containsExactly("1");
+    }
+
+    @Test
+    void refusesATimestampZoneThatATimestampColumnWouldIgnore() throws Exception {
+        Site site = empty("local_times");
+        site.execute(
+                table("invoice", "code varchar(40)")
+                        .replace("issued_on date", "issued_on timestamp NULL"),
+                INSERT + "(1, 'acme', 'open', '2026-01-01 00:05', NULL)");
+        String options = YEARLY + " TIME ZONE 'Pacific/Marquesas'";
+        String zone = "--timestamp-zone=Pacific/Marquesas";
+        assertThat(site.run(2, "attach", site.invoice(options, zone, "--apply")))
+                .contains("timestamp-zone", "DATETIME");
+        assertUnchanged(site);
+
+        assertThat(site.apply(options)).contains("Not checked: that the application's");
+        Files.writeString(
+                site.file(), "timestamp-zone = Pacific/Marquesas\n", StandardOpenOption.APPEND);
+        assertThat(site.run(2, "number", site.option(), "--once")).contains("DATETIME");
+        assertThat(site.audit(2)).contains("DATETIME");
+
+        site.execute("ALTER TABLE invoice MODIFY issued_on datetime");
+        site.run(0, "attach", site.option(), "--apply");
+        site.number();
+        assertThat(site.codes()).containsExactly("INV-2026-1");
+        site.audit(0);
     }
 
     @Test

@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 /** An empty database, and the cluster with a schema of the same name. */
 record Site(String name, String database, String cluster, Path directory) {
     static final String YEARLY = "--sequence-options=PER YEAR FORMAT 'INV-{YYYY}-{N}'";
+    static final String IMMEDIATE = "--accept-begin-immediate";
 
     /** The options that describe the table {@code invoice}, followed by further ones. */
     String[] invoice(String... more) {
@@ -162,9 +163,12 @@ record Site(String name, String database, String cluster, Path directory) {
         return result.text;
     }
 
-    /** Runs a command. For {@code attach}, it asks for the statements too. */
+    /**
+     * Runs a command. For {@code attach}, it asks for the statements, and accepts SQLite's rule.
+     */
     Result attempt(String command, String... options) {
-        Stream<String> more = command.equals("attach") ? Stream.of("--show-sql") : Stream.empty();
+        Stream<String> more =
+                command.equals("attach") ? Stream.of("--show-sql", IMMEDIATE) : Stream.empty();
         return launch(command, Stream.concat(Stream.of(options), more).toArray(String[]::new));
     }
 

@@ -53,6 +53,20 @@ final class SqliteAttachIT extends AbstractGuardIT {
     }
 
     @Test
+    void theFirstAttachmentNeedsTheWordThatWritersBeginImmediately() throws Exception {
+        Site site = site("deferred");
+        Site.Result refused = site.launch("attach", site.invoice(YEARLY, "--apply"));
+        assertThat(refused.code()).as(refused.text()).isOne();
+        assertThat(refused.text()).contains("BEGIN IMMEDIATE", Site.IMMEDIATE);
+        assertUnchanged(site);
+
+        site.apply(YEARLY);
+        Site.Result repeated = site.launch("attach", site.option(), "--apply");
+        assertThat(repeated.code()).as(repeated.text()).isZero();
+        assertThat(repeated.text()).contains("BEGIN IMMEDIATE");
+    }
+
+    @Test
     void wrongInputChangesNothing() throws Exception {
         Site site = site("wrong");
         site.execute(INSERT + "(1, 'acme', 'paid', '2026-01-02', 'INV-2026-0001')");
