@@ -1,5 +1,6 @@
 package io.nextval.numberer;
 
+import static org.awaitility.Awaitility.await;
 import static io.nextval.numberer.Lab.CLUSTER;
 import static io.nextval.numberer.Lab.LONG;
 import static io.nextval.numberer.Lab.OFTEN;

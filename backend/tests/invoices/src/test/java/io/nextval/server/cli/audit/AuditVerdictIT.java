@@ -96,7 +96,7 @@ final class AuditVerdictIT {
 
         assertThat(compare(rows.formatted("/")).done().out()).contains(leftOut);
         String drafts = "--documents=" + file(rows.formatted("New"));
-        assertThat(audit("inv", drafts).exitCode()).isEqualTo(1);
+        assertThat(audit("inv", drafts).exitCode()).isEqualTo(2);
         assertThat(audit("inv", drafts, "--placeholder=New").done().out()).contains(leftOut);
         String bare = "--documents=" + file("number,date\n0,\n1,2026-03-17\n");
         assertThat(audit("inv", bare, "--placeholder='0'").done().out()).contains(leftOut);

@@ -267,7 +267,7 @@ final class KeyedJobsIT {
                     Files.readString(shop.file())
                             .replaceFirst("jdbc:.*", Matcher.quoteReplacement(url)));
         }
-        List<String> attach = shop.arguments("--apply");
+        List<String> attach = shop.arguments("--apply", "--accept-begin-immediate");
         attach.set(0, "attach");
         Outcome attached = Shop.launch(attach);
         assertThat(attached.code()).as(attached.text()).isZero();
