@@ -1,6 +1,5 @@
 package io.nextval.numberer;
 
-import static org.awaitility.Awaitility.await;
 import static io.nextval.numberer.Lab.CLUSTER;
 import static io.nextval.numberer.Lab.LONG;
 import static io.nextval.numberer.Lab.OFTEN;
@@ -15,6 +14,7 @@ import static io.nextval.testkit.Sql.rows;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.nextval.integrations.Interruptions;
 import io.nextval.integrations.Postgres;

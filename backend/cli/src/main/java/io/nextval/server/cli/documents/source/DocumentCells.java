@@ -202,7 +202,7 @@ final class DocumentCells {
                             + (dateMustFit
                                     ? "If the cluster lacks a newer FORMAT, run its ALTER SEQUENCE first"
                                     : "If the FORMAT is newer than the dump or the surviving logs, write its ALTER SEQUENCE statement to a file, and add --changes FILE")
-                            + ". Correct the text if it is mistyped. For an export of bare numbers, use --number-column");
+                            + ". Correct the text if it is mistyped, or name it with --placeholder if it marks a draft. For an export of bare numbers, use --number-column");
         }
         // If the date gives another text, the text decides: a retry may have stored a later date.
         boolean fits =
