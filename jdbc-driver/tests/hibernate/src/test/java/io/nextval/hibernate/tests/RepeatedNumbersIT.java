@@ -118,7 +118,7 @@ final class RepeatedNumbersIT {
     void createTables() throws SQLException {
         ids.sql("DROP TABLE IF EXISTS Bill, Serial");
         ids.sql(
-                "CREATE TABLE Bill (id bigint PRIMARY KEY, issued date, code varchar(255), purchase varchar(255), turn bigint)");
+                "CREATE TABLE Bill (id bigint PRIMARY KEY, issued date, code varchar(255), purchase varchar(255), turn bigint, nextval_key uuid DEFAULT gen_random_uuid())");
     }
 
     @ParameterizedTest
