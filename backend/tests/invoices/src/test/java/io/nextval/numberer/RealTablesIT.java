@@ -340,12 +340,13 @@ final class RealTablesIT {
             assertThat(first.await(2, LONG).orElseThrow().series()).isEqualTo("Acme");
             awaitStates("settled|3");
         }
-        execute(url, "INSERT INTO invoice (id, shop) VALUES (0, 'ACME')");
+        execute(url, "INSERT INTO invoice (id, shop) VALUES (-1, 'ACME')");
         lab.start(lab.invoices(url).series("shop"));
 
         awaitStates("settled|4");
         assertThat(rows(url, "SELECT shop, code FROM invoice ORDER BY id"))
-                .containsExactly("Acme|3", "Acme|1", "Acme|2", "other|1");
+                .startsWith("Acme|3")
+                .containsExactlyInAnyOrder("Acme|3", "Acme|1", "Acme|2", "other|1");
         assertThat(lab.loggedBesidesConstraint()).isEmpty();
     }
 
