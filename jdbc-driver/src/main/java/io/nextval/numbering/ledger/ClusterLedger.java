@@ -2,6 +2,7 @@ package io.nextval.numbering.ledger;
 
 import io.nextval.numbering.Batches;
 import io.nextval.numbering.NumberRef;
+import io.nextval.numbering.RowKey;
 import io.nextval.numbering.SequenceName;
 import io.nextval.numbering.ledger.KeyedDraws.Call;
 import io.nextval.numbering.ledger.KeyedDraws.Drawn;
@@ -67,6 +68,17 @@ public final class ClusterLedger implements Ledger {
     @Override
     public void open(SequenceName sequence, AccountCalls.Pages pages) throws SQLException {
         accounts.open(sequence, pages);
+    }
+
+    @Override
+    public void openInferred(SequenceName sequence, AccountCalls.Pages pages) throws SQLException {
+        accounts.read(
+                sequence,
+                AccountCalls.OPEN
+                        + " AND key LIKE '%@%:%' AND key NOT LIKE '"
+                        + RowKey.KEYED
+                        + ":%'",
+                pages);
     }
 
     @Override

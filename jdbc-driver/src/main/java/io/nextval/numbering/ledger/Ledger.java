@@ -43,6 +43,9 @@ public interface Ledger {
     /** Reads all open numbers. */
     void open(SequenceName sequence, AccountCalls.Pages pages) throws SQLException;
 
+    /** Reads the open numbers whose keys may be inferred ones. */
+    void openInferred(SequenceName sequence, AccountCalls.Pages pages) throws SQLException;
+
     /** The accounts of a text or a bare number, in all periods of a series. */
     List<Account> find(SequenceName sequence, String series, Object codeOrNumber)
             throws SQLException;

@@ -56,7 +56,7 @@ public final class OpenInferredDraws {
 
     private Map<String, List<Account>> read(SequenceName sequence) throws SQLException {
         Map<String, List<Account>> byId = new HashMap<>();
-        ledger.open(
+        ledger.openInferred(
                 sequence,
                 page -> {
                     for (Account account : page) {

@@ -1,7 +1,6 @@
 package io.nextval.server.cli.number;
 
 import io.nextval.numbering.NumberRef;
-import io.nextval.numbering.RowKey;
 import io.nextval.numbering.SequenceName;
 import io.nextval.numbering.SqlStates;
 import io.nextval.numbering.ledger.Account;
@@ -85,16 +84,13 @@ final class RehearsedLedger implements Ledger {
         return 0;
     }
 
-    /** Only the open numbers with inferred keys are part of a rehearsal, because they hold rows. */
+    /** Open numbers on rows that have them are no part of a rehearsal. */
     @Override
-    public void open(SequenceName sequence, AccountCalls.Pages pages) throws SQLException {
-        ledger.open(
-                sequence,
-                page ->
-                        pages.accept(
-                                page.stream()
-                                        .filter(each -> RowKey.inferred(each.key()) != null)
-                                        .toList()));
+    public void open(SequenceName sequence, AccountCalls.Pages pages) {}
+
+    @Override
+    public void openInferred(SequenceName sequence, AccountCalls.Pages pages) throws SQLException {
+        ledger.openInferred(sequence, pages);
     }
 
     @Override

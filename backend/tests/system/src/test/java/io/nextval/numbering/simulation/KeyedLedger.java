@@ -48,6 +48,11 @@ record KeyedLedger(FaultyProcess process, StateMachine cluster, VirtualTime time
     }
 
     @Override
+    public void openInferred(SequenceName sequence, AccountCalls.Pages pages) throws SQLException {
+        open(sequence, pages);
+    }
+
+    @Override
     public List<Account> find(SequenceName sequence, String series, Object code)
             throws SQLException {
         return process.callCluster(
