@@ -32,6 +32,7 @@
 
   <!-- What programs use. Examples and modules that only test are in the profiles all and thorough. -->
   <modules>
+    <module>jdbc-driver/protocol</module>
     <module>jdbc-driver</module>
     <module>sql/parser</module>
     <module>sql</module>
@@ -219,6 +220,11 @@
       <dependency>
         <groupId>io.nextval</groupId>
         <artifactId>nextval-sql</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.nextval</groupId>
+        <artifactId>nextval-protocol</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

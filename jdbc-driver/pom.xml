@@ -98,6 +98,12 @@
   </properties>
   <dependencies>
     <dependency>
+      <!-- Goes into the jar. Optional, so that users of the jar do not get it a second time. -->
+      <groupId>io.nextval</groupId>
+      <artifactId>nextval-protocol</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <!-- Goes into the jar under another name, with what it needs. Optional, so that other modules
            of the same build do not get it a second time. -->
       <groupId>com.ongres.scram</groupId>
@@ -282,6 +288,19 @@
             </configuration>
           </execution>
           <execution>
+            <!-- For the jar of the sources; the compiler has run before this phase. -->
+            <id>protocol-sources</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>add-source</goal>
+            </goals>
+            <configuration>
+              <sources>
+                <source>protocol/src/main/java</source>
+              </sources>
+            </configuration>
+          </execution>
+          <execution>
             <!-- What the tests of the driver and of the server share. -->
             <id>test-helpers</id>
             <phase>generate-test-sources</phase>
@@ -379,7 +398,7 @@
         </configuration>
       </plugin>
       <plugin>
-        <!-- One jar: the libraries go into it under names of its own. -->
+        <!-- One jar: the protocol goes into it unchanged, and the libraries under names of its own. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-shade-plugin</artifactId>
         <executions>
@@ -399,6 +418,12 @@
                 </relocation>
               </relocations>
               <filters>
+                <filter>
+                  <artifact>io.nextval:nextval-protocol</artifact>
+                  <excludes>
+                    <exclude>META-INF/**</exclude>
+                  </excludes>
+                </filter>
                 <filter>
                   <artifact>com.ongres.*:*</artifact>
                   <excludes>
@@ -502,4 +527,32 @@
       </plugin>
     </plugins>
   </build>
+  <profiles>
+    <profile>
+      <!-- For .ci/api. -->
+      <id>api</id>
+      <activation>
+        <property>
+          <name>released.driver</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>com.github.siom79.japicmp</groupId>
+            <artifactId>japicmp-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>api</id>
+                <phase>compile</phase>
+                <goals>
+                  <goal>cmp</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -16,10 +16,9 @@
       <groupId>io.nextval</groupId>
       <artifactId>nextval-sql-parser</artifactId>
     </dependency>
-    <!-- Only for io.nextval.rules. The driver needs these rules too, and may have no dependency. -->
     <dependency>
       <groupId>io.nextval</groupId>
-      <artifactId>nextval-jdbc</artifactId>
+      <artifactId>nextval-protocol</artifactId>
     </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>

@@ -17,6 +17,12 @@
       <artifactId>nextval-server</artifactId>
     </dependency>
     <dependency>
+      <!-- what the driver's classes need as long as they are not packed -->
+      <groupId>io.nextval</groupId>
+      <artifactId>nextval-protocol</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
     </dependency>

@@ -93,6 +93,7 @@
                   </sequential>
                 </macrodef>
                 <delete dir="${repository}" />
+                <publish artifact="nextval-protocol" module="jdbc-driver/protocol" />
                 <publish artifact="nextval-jdbc" module="jdbc-driver" />
                 <publish artifact="nextval-testcontainers" module="jdbc-driver/testcontainers" />
                 <publish artifact="nextval-sql-parser" module="sql/parser" />

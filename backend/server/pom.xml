@@ -12,17 +12,36 @@
   <name>Nextval server</name>
   <description>A Nextval node, as a library: consensus, execution and endpoints. Also runs embedded in an application.</description>
   <dependencies>
+    <!-- The driver's jar contains the protocol, so these two must not bring it a second time. -->
     <dependency>
       <groupId>io.nextval</groupId>
       <artifactId>nextval-state-machine</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>io.nextval</groupId>
+          <artifactId>nextval-protocol</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>io.nextval</groupId>
       <artifactId>nextval-sql</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>io.nextval</groupId>
+          <artifactId>nextval-protocol</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>io.nextval</groupId>
       <artifactId>nextval-jdbc</artifactId>
+    </dependency>
+    <dependency>
+      <!-- what the driver's classes need as long as they are not packed -->
+      <groupId>io.nextval</groupId>
+      <artifactId>nextval-protocol</artifactId>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>org.apache.ratis</groupId>

@@ -30,7 +30,7 @@
     </dependency>
     <dependency>
       <groupId>io.nextval</groupId>
-      <artifactId>nextval-jdbc</artifactId>
+      <artifactId>nextval-protocol</artifactId>
     </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>

@@ -46,6 +46,11 @@
       <artifactId>scram-client</artifactId>
     </dependency>
     <dependency>
+      <!-- likewise -->
+      <groupId>io.nextval</groupId>
+      <artifactId>nextval-protocol</artifactId>
+    </dependency>
+    <dependency>
       <!-- PropertySeeds is loaded only in the modules that have jqwik themselves -->
       <groupId>net.jqwik</groupId>
       <artifactId>jqwik</artifactId>

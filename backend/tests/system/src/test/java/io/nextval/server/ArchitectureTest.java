@@ -197,7 +197,7 @@ final class ArchitectureTest {
                         .noneMatch(type -> type.isEquivalentTo(Executor.class));
     }
 
-    /** The rules are in the driver's jar, which may have no dependency. */
+    /** The rules are part of the driver's jar, which may have no dependency. */
     @Test
     void sqlDependsOnNothingElseOfNextval() {
         noClasses()

@@ -18,7 +18,10 @@ import java.lang.module.ModuleDescriptor.Version;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.jar.JarEntry;
+import java.util.jar.JarFile;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -89,6 +92,22 @@ final class ArchiveIT {
         String driver = "nextval-jdbc-" + VERSION + ".jar";
         assertThat(group.resolve("nextval-jdbc").resolve(VERSION).resolve(driver))
                 .hasSameBinaryContentAs(home().resolve("lib").resolve(driver));
+    }
+
+    /** The driver's jar contains the protocol, on which other modules depend too. */
+    @Test
+    void noClassOfNextvalIsOnTheClassPathTwice() throws IOException {
+        List<String> classes = new ArrayList<>();
+        for (Path jar : ManualTest.files(home().resolve("lib"), ".jar")) {
+            try (JarFile file = new JarFile(jar.toFile())) {
+                file.stream()
+                        .map(JarEntry::getName)
+                        .filter(name -> name.matches("io/nextval/.*\\.class"))
+                        .forEach(classes::add);
+            }
+        }
+
+        assertThat(classes).contains("io/nextval/wire/Frame.class").doesNotHaveDuplicates();
     }
 
     @Test

@@ -39,6 +39,7 @@ final class ManualTest {
     private static final List<String> MODULES =
             List.of(
                     "sql",
+                    "jdbc-driver/protocol",
                     "jdbc-driver",
                     "backend/tests/system",
                     "backend/distribution",

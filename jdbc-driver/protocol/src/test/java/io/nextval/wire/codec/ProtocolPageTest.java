@@ -14,7 +14,7 @@ import java.nio.file.Path;
 /** Every frame is on the protocol's page. */
 @Timeout(30)
 class ProtocolPageTest {
-    private final String page = Files.readString(Path.of("../docs/internals/protocol.md"));
+    private final String page = Files.readString(Path.of("../../docs/internals/protocol.md"));
 
     ProtocolPageTest() throws IOException {}
 

@@ -62,7 +62,10 @@ class DocumentedErrorsTest {
     /** The driver does not depend on {@link SqlState}, so its codes are read from its sources. */
     private static Set<String> driverStates() throws IOException {
         Set<String> states = new TreeSet<>();
-        try (Stream<Path> files = Files.walk(ROOT.resolve("jdbc-driver/src/main"))) {
+        try (Stream<Path> files =
+                Stream.concat(
+                        Files.walk(ROOT.resolve("jdbc-driver/src/main")),
+                        Files.walk(ROOT.resolve("jdbc-driver/protocol/src/main")))) {
             for (Path source : files.filter(file -> file.toString().endsWith(".java")).toList()) {
                 LITERAL.matcher(Files.readString(source))
                         .results()

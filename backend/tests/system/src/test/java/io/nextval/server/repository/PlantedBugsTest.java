@@ -55,6 +55,7 @@ class PlantedBugsTest {
                         "backend/tests/invoices",
                         "backend/state-machine",
                         "backend/server",
+                        "jdbc-driver/protocol",
                         "backend/cli",
                         "jdbc-driver")) {
             try (Stream<Path> files = Files.walk(ROOT.resolve(module + "/src/test/java"))) {
