@@ -39,6 +39,7 @@
     <module>backend/tests/testkit</module>
     <module>backend/state-machine</module>
     <module>backend/server</module>
+    <module>backend/invoices</module>
     <module>backend/cli</module>
     <module>backend/distribution</module>
     <module>jdbc-driver/testcontainers</module>
@@ -79,7 +80,7 @@
     <logback.version>1.6.10</logback.version>
     <picocli.version>4.7.7</picocli.version>
     <fastcsv.version>4.4.0</fastcsv.version>
-    <!-- POI 6 is a major release, and is not tested with the exclusions in backend/cli. -->
+    <!-- POI 6 is a major release, and is not tested with the exclusions in backend/invoices. -->
     <poi.version>5.5.1</poi.version>
     <log4j.version>2.26.1</log4j.version>
     <re2j.version>1.9</re2j.version>
@@ -240,6 +241,11 @@
       <dependency>
         <groupId>io.nextval</groupId>
         <artifactId>nextval-state-machine</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.nextval</groupId>
+        <artifactId>nextval-invoices</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

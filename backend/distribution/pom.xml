@@ -100,6 +100,7 @@
                 <publish artifact="nextval-sql" module="sql" />
                 <publish artifact="nextval-state-machine" module="backend/state-machine" />
                 <publish artifact="nextval-server" module="backend/server" />
+                <publish artifact="nextval-invoices" module="backend/invoices" />
                 <publish artifact="nextval-cli" module="backend/cli" />
                 <checksum algorithm="SHA-1" fileext=".sha1">
                   <fileset dir="${repository}" />

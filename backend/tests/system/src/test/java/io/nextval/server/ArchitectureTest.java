@@ -545,6 +545,7 @@ final class ArchitectureTest {
                                                 "tests/system",
                                                 "state-machine",
                                                 "server",
+                                                "invoices",
                                                 "cli",
                                                 "tests/testkit")
                                         .map(

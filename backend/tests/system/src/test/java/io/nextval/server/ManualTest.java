@@ -45,6 +45,7 @@ final class ManualTest {
                     "backend/distribution",
                     "backend/state-machine",
                     "backend/server",
+                    "backend/invoices",
                     "backend/cli",
                     "backend/tests/testkit",
                     "backend/tests/interop",

@@ -47,7 +47,7 @@ final class OperatingPageTest {
                         .map((MatchResult row) -> row.group(1))
                         .toList();
         StringBuilder sources = new StringBuilder();
-        for (String module : List.of("state-machine", "server", "cli")) {
+        for (String module : List.of("state-machine", "server", "invoices", "cli")) {
             try (Stream<Path> files =
                     Files.walk(SourceTree.BACKEND.resolve(module + "/src/main/java"))) {
                 for (Path file : files.filter(Files::isRegularFile).toList()) {

@@ -56,6 +56,7 @@ class PlantedBugsTest {
                         "backend/state-machine",
                         "backend/server",
                         "jdbc-driver/protocol",
+                        "backend/invoices",
                         "backend/cli",
                         "jdbc-driver")) {
             try (Stream<Path> files = Files.walk(ROOT.resolve(module + "/src/test/java"))) {
