@@ -35,7 +35,7 @@ import java.util.List;
 /** {@code nextval attach} on a MariaDB with a binary log in the default format, MIXED. */
 @EnabledOnOs(value = OS.LINUX, architectures = "amd64")
 @Tag("nightly")
-final class MariaDbBinaryLogIT extends AttachFixture implements DefinerChecks {
+final class MariaDbBinaryLogIT extends AttachFixture implements AbstractDefinerIT {
     private final int port = FreePorts.next();
 
     @Override

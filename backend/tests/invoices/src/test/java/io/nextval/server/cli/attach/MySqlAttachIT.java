@@ -20,7 +20,7 @@ import java.sql.SQLException;
  * a binary log, with which MySQL refuses some ways to add a default.
  */
 @Tag("nightly")
-final class MySqlAttachIT extends AbstractMySqlAttachIT implements DefinerChecks {
+final class MySqlAttachIT extends AbstractMySqlAttachIT implements AbstractDefinerIT {
     @Override
     AutoCloseable startServer(Path in) throws Exception {
         return MySqlServers.mySql(in, port);

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import java.sql.SQLException;
 
 /** The user as whom the triggers run, on a MySQL or a MariaDB that checks privileges. */
-interface DefinerChecks {
+interface AbstractDefinerIT {
     /** Creates the table {@code invoice}, on a server that lets any user create triggers. */
     Site siteWithoutSuper(String name) throws SQLException;
 
