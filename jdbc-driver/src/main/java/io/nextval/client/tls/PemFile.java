@@ -99,6 +99,12 @@ public final class PemFile {
         } catch (IOException e) {
             throw new TlsException(name + " cannot be read: " + e, e);
         }
+        if (text.indexOf(0) >= 0) {
+            throw new TlsException(
+                    name
+                            + " is not in PEM format, because it has a NUL character; if it is UTF-16, save it as ASCII;"
+                            + " if it is DER, convert it with openssl x509 or openssl pkcs8, and -inform der");
+        }
         List<Block> blocks = new ArrayList<>();
         Matcher matcher = BLOCK.matcher(text);
         while (matcher.find()) {
@@ -132,10 +138,7 @@ public final class PemFile {
         }
         if (found.isEmpty()) {
             throw new TlsException(
-                    name
-                            + " has no certificate in PEM format (-----BEGIN CERTIFICATE-----);"
-                            + " if it is UTF-16, save it as ASCII; if it is DER, convert it: openssl x509 -inform der -in "
-                            + path);
+                    name + " has no certificate in PEM format (-----BEGIN CERTIFICATE-----)");
         }
         return List.copyOf(found);
     }
@@ -166,8 +169,7 @@ public final class PemFile {
             }
         }
         throw new TlsException(
-                name
-                        + " has no private key in PEM format (-----BEGIN PRIVATE KEY-----); if it is UTF-16, save it as ASCII");
+                name + " has no private key in PEM format (-----BEGIN PRIVATE KEY-----)");
     }
 
     private PrivateKey decode(byte[] pkcs8) throws TlsException {

@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 
 /** Reading PEM files, and the error messages for invalid ones. */
@@ -73,6 +74,11 @@ final class PemFileTest {
         assertThatThrownBy(() -> PemFile.certificates("tls_cert", file))
                 .hasMessageContaining("if it is UTF-16, save it as ASCII");
         assertKeyRefused(file, "if it is UTF-16, save it as ASCII");
+
+        // Windows PowerShell appends in UTF-16.
+        Files.writeString(file, text, StandardOpenOption.APPEND);
+        assertThatThrownBy(() -> PemFile.certificates("tls_cert", file))
+                .hasMessageContaining("if it is UTF-16, save it as ASCII");
     }
 
     @Test

@@ -143,6 +143,9 @@ final class RestoreCommand implements Callable<Integer> {
         DumpPositions positions =
                 DumpMarks.isDump(dump, null) ? DumpPositions.read(dump, null) : null;
         if (positions == null) {
+            try (BufferedReader text = TextFile.open(dump)) {
+                var unused = text.read(); // names the cause if the file is not text
+            }
             throw DatabaseOptions.usage(
                     from
                             + " is not a file that nextval dump has written; nextval import reads the dumps of other databases");

@@ -70,6 +70,9 @@ final class CompressedDumpIT {
         Path file = directory.resolve(command + ".gz");
         byte[] intact = Files.readAllBytes(dump());
 
+        Path renamed = Files.write(directory.resolve(command + ".gz.1"), intact);
+        assertRefused(load(command, renamed, url), "only a file whose name ends in .gz");
+
         Files.write(file, Arrays.copyOf(intact, intact.length - 1));
         assertRefused(load(command, file, url), "is a truncated gzip file");
 
