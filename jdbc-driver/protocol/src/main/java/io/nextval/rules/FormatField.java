@@ -65,10 +65,6 @@ public enum FormatField {
         return this == X || this == X32;
     }
 
-    public boolean isCheckDigits() {
-        return this == LUHN || this == GS1 || this == MOD97 || this == BE97 || this == RF;
-    }
-
     /** The field with all digits of the same part of a date; null if it shows no date. */
     public @Nullable FormatField datePart() {
         return switch (this) {

@@ -65,7 +65,7 @@ class SizingDocTest {
 
     /** The default quota gives one sequence 8/9 of the budget. */
     private static long invoices(long budgetBytes) {
-        String key = "invoice.code@3fa94c01be77:" + new UUID(0, 0);
+        String key = "row@key:" + new UUID(0, 0);
         long counter = HeapBytes.COUNTER + HeapBytes.text("tenant-10000") + HeapBytes.ACCOUNT_LIST;
         return (budgetBytes / 9 * 8 - TENANTS * YEARS * counter)
                 / (Accounts.bytesOf(1, key) + 2L * HeapBytes.KEY);

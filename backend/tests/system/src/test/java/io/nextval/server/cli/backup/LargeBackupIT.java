@@ -76,7 +76,7 @@ final class LargeBackupIT {
         KEYS(3_100_000, "SELECT keys FROM nextval.sequence_usage"),
         OPEN_ACCOUNTS(2_900_000, USAGE),
         SETTLED_ACCOUNTS(8_700_000, USAGE),
-        INVOICES(520_000, "SELECT keys FROM nextval.sequence_usage"),
+        INVOICES(590_000, "SELECT keys FROM nextval.sequence_usage"),
         USERS(
                 9_900,
                 "SELECT count(*) FROM information_schema.usage_privileges WHERE grantee LIKE 'user%'");
@@ -274,7 +274,7 @@ final class LargeBackupIT {
                         NAME, List.of(new AdvanceCounters.Position(series, day, count, true))));
         List<AccountEntry> accounts = new ArrayList<>();
         for (int number = 1; number <= count; number++) {
-            String key = "invoice.number@shop:" + new UUID(counter, number);
+            String key = "row@key:" + new UUID(counter, number);
             accounts.add(account(AccountEntry.Kind.SETTLED, number, key, day));
         }
         write(to, RecordBatches.accounts(NAME, new CounterChoice(series, day), accounts));
