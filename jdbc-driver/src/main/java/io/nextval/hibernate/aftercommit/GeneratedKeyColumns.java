@@ -53,9 +53,7 @@ public final class GeneratedKeyColumns {
 
     /** Adds the key column to each table that has the number's column. */
     public void add(MappedKey key, Property number) {
-        String definition = definition(jdbc.getDialect());
-        if (definition == null
-                || SchemaAction.of(settings) != SchemaAction.CREATE
+        if (SchemaAction.of(settings) != SchemaAction.CREATE
                 || !key.name().equals(TableDescription.DEFAULT_KEY)) {
             return;
         }
@@ -64,6 +62,10 @@ public final class GeneratedKeyColumns {
                 .filter(UnionSubclass.class::isInstance)
                 .forEach(each -> tables.add(each.getTable()));
         tables.removeIf(table -> !table.isPhysicalTable() || key.isIn(table));
+        String definition = tables.isEmpty() ? null : definition(product());
+        if (definition == null) {
+            return;
+        }
         for (Table table : tables) {
             if (!SchemaAction.inspects(settings) || isMissing(table)) {
                 Column column = new Column(key.name());
@@ -75,22 +77,47 @@ public final class GeneratedKeyColumns {
     }
 
     /** Returns null for a database whose function for UUIDs is unknown. */
-    private static @Nullable String definition(Dialect dialect) {
+    private static @Nullable String definition(String product) {
+        return switch (product) {
+            case "H2" -> "uuid default random_uuid() unique";
+            case "PostgreSQL" -> "uuid default gen_random_uuid() unique";
+            case "MySQL", "MariaDB" -> "char(36) default (uuid()) unique";
+            case "Microsoft SQL Server" -> "uniqueidentifier default newid() unique";
+            case "Oracle" -> "raw(16) default sys_guid() unique";
+            case "SQLite" -> "char(32) default (lower(hex(randomblob(16)))) unique";
+            default -> null;
+        };
+    }
+
+    /** Asks the database if it can, because tests often keep the dialect of another one. */
+    private String product() {
+        JdbcConnectionAccess access = jdbc.getBootstrapJdbcConnectionAccess();
+        try {
+            Connection connection = access.obtainConnection();
+            try {
+                return connection.getMetaData().getDatabaseProductName();
+            } finally {
+                access.releaseConnection(connection);
+            }
+        } catch (SQLException | UnsupportedOperationException e) {
+            return productOf(jdbc.getDialect());
+        }
+    }
+
+    private static String productOf(Dialect dialect) {
         if (dialect instanceof H2Dialect) {
-            return "uuid default random_uuid() unique";
+            return "H2";
         } else if (dialect instanceof PostgreSQLDialect) {
-            return "uuid default gen_random_uuid() unique";
+            return "PostgreSQL";
         } else if (dialect instanceof MySQLDialect) {
-            return "char(36) default (uuid()) unique";
+            return "MySQL";
         } else if (dialect instanceof SQLServerDialect) {
-            return "uniqueidentifier default newid() unique";
+            return "Microsoft SQL Server";
         } else if (dialect instanceof OracleDialect) {
-            return "raw(16) default sys_guid() unique";
+            return "Oracle";
         }
         // This dialect is in a library of its own.
-        return dialect.getClass().getSimpleName().equals("SQLiteDialect")
-                ? "char(32) default (lower(hex(randomblob(16)))) unique"
-                : null;
+        return dialect.getClass().getSimpleName().equals("SQLiteDialect") ? "SQLite" : "";
     }
 
     /** Any other error than the database's word that there is no such table counts as false. */

@@ -125,8 +125,15 @@ final class HibernateMariaDbIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"false, create", "false, update", "true, create-drop", "true, update"})
-    void aGeneratedTableIsNumberedWithoutAnySetUp(boolean inH2, String action) throws SQLException {
+    @CsvSource({
+        "false, create, MariaDB",
+        "false, update, MariaDB",
+        "true, create-drop, H2",
+        "true, update, H2",
+        "true, create, PostgreSQL"
+    })
+    void aGeneratedTableIsNumberedWithoutAnySetUp(boolean inH2, String action, String dialect)
+            throws SQLException {
         Sql.execute(MARIADB.url(), "DROP TABLE IF EXISTS Voucher");
         Sql.execute(NEXTVAL, "DROP SEQUENCE IF EXISTS vouchers");
         try (SessionFactory factory =
@@ -135,6 +142,8 @@ final class HibernateMariaDbIT {
                         .setProperty(
                                 "hibernate.connection.url",
                                 inH2 ? "jdbc:h2:mem:" + action : MARIADB.url())
+                        .setProperty(
+                                "hibernate.dialect", "org.hibernate.dialect." + dialect + "Dialect")
                         .setProperty("hibernate.hbm2ddl.auto", action)
                         .setProperty("nextval.url", NEXTVAL)
                         .buildSessionFactory()) {
