@@ -106,6 +106,14 @@ public interface DocumentTable {
         return List.of();
     }
 
+    /**
+     * The latest numbered rows of this row's tenant, if the table shows that {@code nextval attach}
+     * has not given it its keys. Empty for a table that the command does not support.
+     */
+    default List<Document> numberedIfUnattached(Document row, int limit) throws SQLException {
+        return List.of();
+    }
+
     /** The rows that have these keys, from the primary. */
     List<Document> withKeys(List<UUID> keys) throws SQLException;
 

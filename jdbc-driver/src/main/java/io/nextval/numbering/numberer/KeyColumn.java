@@ -16,6 +16,7 @@ import io.nextval.numbering.ledger.KeyedDraws.Drawn;
 import io.nextval.numbering.ledger.Ledger;
 import io.nextval.numbering.ledger.Ledger.Sequence;
 import io.nextval.numbering.migration.InferredDraw;
+import io.nextval.numbering.migration.MissedSwitch;
 import io.nextval.numbering.migration.OpenInferredDraws;
 import io.nextval.numbering.numberer.Draw.Source;
 
@@ -50,6 +51,7 @@ final class KeyColumn {
     private final DocumentTable table;
     private final Ledger ledger;
     private final OpenInferredDraws inferred;
+    private final MissedSwitch missedSwitch;
 
     /** A row with the cluster's answer for one of its keys. */
     private record Answer(Document row, NumberRef key, Drawn drawn) {}
@@ -58,6 +60,7 @@ final class KeyColumn {
         this.table = parts.table();
         this.ledger = parts.ledger();
         this.inferred = new OpenInferredDraws(table, ledger);
+        this.missedSwitch = new MissedSwitch(table, ledger);
     }
 
     /**
@@ -72,6 +75,7 @@ final class KeyColumn {
         Set<UUID> keys = new HashSet<>();
         List<Document> open = new ArrayList<>();
         Map<Object, InferredDraw> earlier = inferred.of(sequence.name(), due);
+        SQLException unswitched = missedSwitch.refusal(sequence.name(), due);
         for (Document row : due) {
             InferredDraw draw = earlier.get(row.id());
             if (draw != null && !OpenNumbers.isOld(draw.account())) {
@@ -80,6 +84,8 @@ final class KeyColumn {
                 draws.held.put(row, drawnWithoutKey(draw));
             } else if (row.key() == null) {
                 draws.refused.put(row, lacksKey());
+            } else if (unswitched != null) {
+                draws.refused.put(row, unswitched);
             } else if (keys.add(row.key())) {
                 open.add(row);
             } else {

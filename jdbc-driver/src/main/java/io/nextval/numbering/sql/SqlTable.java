@@ -322,6 +322,34 @@ public final class SqlTable implements DocumentTable {
                 .toList();
     }
 
+    @Override
+    public List<Document> numberedIfUnattached(Document row, int limit) throws SQLException {
+        if (!new TableChecks(this).awaitsGuard()) {
+            return List.of();
+        }
+        TableDescription.Column tenant = table.tenant();
+        TableDescription.Column date = row.id() instanceof Number ? null : table.date();
+        String sql =
+                "SELECT %s FROM %s WHERE %s AND (%s)%s ORDER BY %s%s DESC LIMIT %d"
+                        .formatted(
+                                queries.columns(false),
+                                table.table(),
+                                table.hasNumber(),
+                                table.scope(),
+                                tenant == null ? "" : comparedWithRow(tenant.sql(), "="),
+                                date == null ? "" : date.sql() + " DESC, ",
+                                table.id().sql(),
+                                limit);
+        List<Object> ids = tenant == null ? List.of() : List.of(row.id());
+        // MySQL and MariaDB may hide the guard. A switch leaves the numbered rows without keys.
+        boolean mayHideGuard = database.product().matches("MySQL|MariaDB");
+        return database
+                .statement(false, connection -> queries.select(connection, sql, ids, 0))
+                .stream()
+                .filter(each -> !mayHideGuard || each.key() != null)
+                .toList();
+    }
+
     /** A condition whose parameter is the id of the other row. */
     private String comparedWithRow(String column, String operator) {
         return " AND %1$s %2$s (SELECT %1$s FROM %3$s WHERE %4$s = ?)"

@@ -46,13 +46,7 @@ public final class TableChecks {
     public List<String> warnings() throws SQLException {
         List<String> warnings = new ArrayList<>();
         try {
-            TableCatalog catalog =
-                    database.statement(
-                                    false,
-                                    connection ->
-                                            Optional.ofNullable(
-                                                    TableCatalog.read(connection, table.table())))
-                            .orElse(null);
+            TableCatalog catalog = catalog();
             if (table.key() != null) {
                 checkGuard(catalog, table.key(), warnings);
             }
@@ -73,6 +67,35 @@ public final class TableChecks {
                                     String.valueOf(e.getMessage()).replaceAll("\\s+", " ")));
         }
         return warnings;
+    }
+
+    private @Nullable TableCatalog catalog() throws SQLException {
+        return database.statement(
+                        false,
+                        connection ->
+                                Optional.ofNullable(TableCatalog.read(connection, table.table())))
+                .orElse(null);
+    }
+
+    /** Whether {@code nextval attach} supports the table, and no guard of its key is visible. */
+    boolean awaitsGuard() throws SQLException {
+        String key = table.key();
+        try {
+            TableCatalog catalog = catalog();
+            if (key == null || catalog == null || catalog.isView()) {
+                return false;
+            }
+            Triggers.Found found = new Triggers(database, table).read();
+            // With {tenant}, a guard names the sequence of one tenant.
+            return found.guard() == null
+                    ? found.otherScopes().isEmpty()
+                    : !found.guard().hasKey(key);
+        } catch (SQLException e) {
+            if (Database.isOfServer(e)) {
+                throw e;
+            }
+            return false; // one of the warnings says that the catalog is unreadable
+        }
     }
 
     private void checkGuard(@Nullable TableCatalog catalog, String key, List<String> warnings)

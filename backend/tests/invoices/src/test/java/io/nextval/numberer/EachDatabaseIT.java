@@ -23,6 +23,7 @@ import io.nextval.mariadb.MariaDb;
 import io.nextval.numberer.Engines.Engine;
 import io.nextval.testkit.Sql;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -169,11 +170,23 @@ final class EachDatabaseIT {
                 .hasMessageContainingAll("invoice has no key column nextval_key", "nextval attach");
     }
 
-    /** The rows have keys by now, but an earlier release has drawn without them. */
     @ParameterizedTest
-    @EnumSource(names = {"POSTGRESQL", "H2"})
-    void aRowThatHasDrawnUnderAnInferredKeyDrawsNoSecondNumber(Engine engine) throws Exception {
+    @EnumSource(names = {"POSTGRESQL", "MARIADB"})
+    void aTableThatWasNumberedWithoutKeysWaitsForItsSwitch(Engine engine) throws Exception {
         String url = create(engine);
+        cluster("SELECT nextcode('inv', key => 'invoice.code@shop:1')");
+        execute(url, "INSERT INTO invoice (id, code) VALUES (1, 'INV-1'), (2, NULL)");
+
+        lab.start(lab.invoices(url).searchInterval(OFTEN));
+
+        assertThat(lab.awaitLogged("nextval attach --apply --switch")).contains("INV-1");
+        awaitStates("settled|1");
+    }
+
+    /** The rows have got their keys by hand, because nextval attach does not support H2. */
+    @Test
+    void aRowThatHasDrawnUnderAnInferredKeyDrawsNoSecondNumber() throws Exception {
+        String url = create(Engine.H2);
         cluster(
                 "SELECT nextcode('inv', key => 'invoice.code@shop:1')",
                 "SELECT nextcode('inv', key => 'invoice.code@shop:2')");

@@ -39,7 +39,7 @@ public enum KeyType {
 
     private static SQLException missing(String table, String column, SQLException cause) {
         return new SQLException(
-                "the table %s has no key column %s, which says which document each row is. Run nextval attach --apply to add it, or name the column that has a UUID for each row. If the table has been numbered without one, follow docs/reference/attach.md#add-the-key-to-a-numbered-table"
+                "the table %s has no key column %s, which says which document each row is. If Nextval has numbered the table without one, follow docs/reference/attach.md#add-the-key-to-a-numbered-table, and neither fill a column yourself nor name the id. Otherwise run nextval attach --apply to add it, or name the column that has a UUID for each row"
                         .formatted(table, column),
                 MISSING,
                 cause);

@@ -129,6 +129,11 @@ final class RehearsedTable implements DocumentTable {
     }
 
     @Override
+    public List<Document> numberedIfUnattached(Document row, int limit) throws SQLException {
+        return table.numberedIfUnattached(row, limit);
+    }
+
+    @Override
     public boolean needsZone() {
         return table.needsZone();
     }
