@@ -51,13 +51,15 @@ public final class Triggers {
      * @param siblings the guards of other tables, by the table as SQL
      * @param otherScopes the conditions of the other sequences that have a guard on the number's
      *     column, by the sequence
+     * @param otherNumbers the table's other columns, as SQL, that have a guard of this sequence
      */
     public record Found(
             @Nullable Guard guard,
             @Nullable TakeoverRecord takeover,
             boolean checksNumbers,
             Map<String, Guard> siblings,
-            Map<String, String> otherScopes) {}
+            Map<String, String> otherScopes,
+            List<String> otherNumbers) {}
 
     private record Trigger(String table, boolean isOwn, String source) {
         /** Returns null unless the trigger has this role. */
@@ -78,6 +80,7 @@ public final class Triggers {
         Guard own = guarding == null ? null : guarding.as(Guard.Role.GUARD);
         Map<String, Guard> siblings = new TreeMap<>();
         Map<String, String> otherScopes = new TreeMap<>();
+        List<String> otherNumbers = new ArrayList<>();
         for (Trigger each : all) {
             Guard guard = each.as(Guard.Role.GUARD);
             // After a rename of the sequence, both guards still have its earlier name.
@@ -94,6 +97,11 @@ public final class Triggers {
                 if (scope != null || !otherScopes.containsKey(guard.sequence())) {
                     otherScopes.put(guard.sequence(), scope == null ? TableDescription.ALL : scope);
                 }
+            } else if (each.isOwn
+                    && guard != null
+                    && !guard.protects(table.number().sql())
+                    && namesSequence(guard)) {
+                otherNumbers.add(guard.number());
             }
         }
         Trigger takeover = own(all, Guard.Role.TAKEOVER);
@@ -104,7 +112,8 @@ public final class Triggers {
                         || (own(all, Guard.Role.STRICT) != null
                                 && database.product().matches("MySQL|MariaDB")),
                 siblings,
-                otherScopes);
+                otherScopes,
+                otherNumbers);
     }
 
     /** If a condition shares the table out, another sequence's trigger is for other rows. */

@@ -18,6 +18,7 @@ import java.sql.SQLException;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Gives keys to a table that an earlier release has numbered without a key column. One thread. */
@@ -39,6 +40,25 @@ final class KeySwitch {
         this.draws = draws;
     }
 
+    /** Only the accounts of the sequence that has numbered the table show which rows have drawn. */
+    static void requireHistory(
+            TargetTable target, boolean exists, Counters counters, RowCounts counts)
+            throws SQLException {
+        boolean isStranger =
+                counts.fitting + counts.unfit > 0
+                        && !counts.hasInferredKeys
+                        && !counts.hasDrawn
+                        && counts.summarized == 0;
+        if (!exists || (isStranger && !hasOpenNumber(target, counters))) {
+            throw TargetTable.refusal(
+                    target.described(),
+                    "the sequence %s %s, so --switch cannot find the rows that have drawn a number. Check the sequence's name and the cluster's URL. If Nextval has never numbered this table, leave out --switch"
+                            .formatted(
+                                    counters.sequence().readable(),
+                                    exists ? "has issued none of its numbers" : "does not exist"));
+        }
+    }
+
     /** Finds the rows that have drawn already, and reports those in doubt. It only reads. */
     static KeySwitch inspect(
             TargetTable target,
@@ -50,15 +70,22 @@ final class KeySwitch {
         SqlTable rows = target.keyedRows();
         rows.useZone(zone);
         AccountCalls accounts = new AccountCalls(cluster, new Log(findings.doubts::add));
+        boolean usesKeys = target.guard() != null || counts.hasDrawn;
         KeylessDraws draws =
-                KeylessDraws.read(target.described(), rows, accounts, counts.summarized);
+                KeylessDraws.read(target.described(), rows, accounts, counts.summarized, usesKeys);
         if (draws.latestAgeMillis() < QUIET_MILLIS) {
             Thread.sleep(QUIET_MILLIS - draws.latestAgeMillis());
-            draws = KeylessDraws.read(target.described(), rows, accounts, counts.summarized);
+            draws =
+                    KeylessDraws.read(
+                            target.described(), rows, accounts, counts.summarized, usesKeys);
         }
         if (draws.latestAgeMillis() < QUIET_MILLIS) {
             findings.harms.add(
                     "a numbering of a release before 0.9.0 still draws for this table, and could give a row a second number. Stop or upgrade every instance, and run the command again");
+        }
+        if (!usesKeys && draws.doubtsKeyedRow()) {
+            findings.harms.add(
+                    "rows in doubt have keys already, so they would draw again. Store the numbers that they have had, or name a key-column that does not exist yet");
         }
         KeySwitch found = new KeySwitch(target, rows, draws);
         found.report(findings);
@@ -67,19 +94,30 @@ final class KeySwitch {
 
     private void report(Findings findings) {
         if (!draws.certain().isEmpty()) {
+            String named =
+                    draws.certain().stream()
+                            .limit(NAMED_MAX)
+                            .map(each -> each.after().number() + " (id " + each.after().id() + ')')
+                            .collect(Collectors.joining(", "));
             findings.notes.add(
-                    "rows that have drawn their numbers already: %d. --apply stores these numbers, and the numbering announces the open ones"
-                            .formatted(draws.certain().size()));
+                    "rows that have drawn their numbers already: %d. --apply stores these numbers, and the numbering announces the open ones: %s%s"
+                            .formatted(
+                                    draws.certain().size(),
+                                    named,
+                                    draws.certain().size() > NAMED_MAX ? ", and more" : ""));
         }
         if (!draws.doubts().isEmpty()) {
             findings.doubts.add(
-                    "rows that may have drawn a number already, and so get no key: %d. Give a row that has had no number its key with: UPDATE %s SET %s = %s WHERE %s = ID. Then run the command again"
+                    "rows that may have drawn a number already, and so get no key: %d. First store each number that such a row has had. Then give the others their keys, and run the command again: UPDATE %s SET %s = %s WHERE %s IN (%s) AND %s AND %s;"
                             .formatted(
                                     draws.doubts().size(),
                                     target.table(),
                                     target.keySql(),
                                     target.newKey(),
-                                    target.columns().id()));
+                                    target.columns().id(),
+                                    literals(draws.doubts().keySet()),
+                                    target.description().lacksNumber(),
+                                    target.dialect().lacksKey(target.key(), target.keySql())));
         }
         draws.doubts().entrySet().stream()
                 .limit(NAMED_MAX)
@@ -91,18 +129,20 @@ final class KeySwitch {
 
     /** The condition for the rows that may get a key. */
     String withoutDraw() {
-        String ids =
-                draws.ids().stream()
-                        .map(
-                                id ->
-                                        Literals.id(
-                                                id,
-                                                rows.description().id().type(),
-                                                rows.database().knownProduct()))
-                        .collect(Collectors.joining(", "));
-        return ids.isEmpty()
+        return draws.ids().isEmpty()
                 ? TableDescription.ALL
-                : target.columns().id() + " NOT IN (" + ids + ")";
+                : target.columns().id() + " NOT IN (" + literals(draws.ids()) + ")";
+    }
+
+    private String literals(Set<Object> ids) {
+        return ids.stream()
+                .map(
+                        id ->
+                                Literals.id(
+                                        id,
+                                        rows.description().id().type(),
+                                        rows.database().knownProduct()))
+                .collect(Collectors.joining(", "));
     }
 
     /** Stores the numbers that rows have certainly drawn. Their accounts stay as they are. */

@@ -69,11 +69,13 @@ final class TablePlan {
         this.counts = counts;
         this.report = report;
         privileges = new Privileges(target);
+        if (request.switches()) {
+            KeySwitch.requireHistory(target, sequence.exists(), counters, counts);
+        }
         isInferred =
                 counts.hasInferredKeys
-                        || (sequence.exists()
-                                && (request.switches()
-                                        || KeySwitch.hasOpenNumber(target, counters)));
+                        || request.switches()
+                        || (sequence.exists() && KeySwitch.hasOpenNumber(target, counters));
         wasStrict =
                 new OwnTriggers(target, new NameAllocator(target), isInferred)
                         .has(Guard.Role.STRICT);
@@ -84,9 +86,9 @@ final class TablePlan {
                         && (target.takeover() != null
                                 ? wasStrict || counters.hasDrawn()
                                 : target.guard() != null && counts.hasDrawn);
-        beginsSwitch = isInferred && !request.switches() && !isGuardedWithKey();
+        beginsSwitch = isInferred && !request.switches() && !target.isGuardedWithKey();
         keySwitch =
-                request.switches() && sequence.exists()
+                request.switches()
                         ? KeySwitch.inspect(
                                 target, request.cluster(), sequence.zone(), counts, findings)
                         : null;
@@ -170,10 +172,6 @@ final class TablePlan {
         return !isTakenOver && !isInferred && !migration.effective().isEmpty();
     }
 
-    private boolean isGuardedWithKey() {
-        return target.guard() != null && target.guard().hasKey(target.keySql());
-    }
-
     /** Says how a row loses a wrong number, so that the numbering gives it a new one. */
     String renumbering() {
         String key = target.keySql();
@@ -254,7 +252,7 @@ final class TablePlan {
                 .check(isAttached() || counts.hasDrawn);
         SharedRows shared = new SharedRows(target, counters, findings);
         claimsOtherRows = shared.checkOtherSequences(request);
-        if (isGuardedWithKey()
+        if (target.isGuardedWithKey()
                 && migration.changesScope()
                 && target.hasScope()
                 && sequence.exists()) {
@@ -341,7 +339,7 @@ final class TablePlan {
     }
 
     private void noteLimits() {
-        if (target.guard() != null && !isGuardedWithKey()) {
+        if (target.guard() != null && !target.isGuardedWithKey()) {
             findings.notes.add(
                     "the key column changes. Stop the numbering first, once nextval number --once has nothing left to do, because a row draws again under a new key");
         }

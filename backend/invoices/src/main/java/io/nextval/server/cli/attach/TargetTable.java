@@ -111,6 +111,14 @@ record TargetTable(
                             .formatted(columns.number(), initial));
         }
         Triggers.Found triggers = new Triggers(rows.database(), rows.description()).read();
+        for (String other : triggers.otherNumbers()) {
+            if (catalog.field(other) != null) {
+                throw refusal(
+                        described,
+                        "the sequence already numbers its column %1$s, and gives each row only one number. Use another sequence for %2$s. If %2$s replaces %1$s, first follow docs/reference/attach.md#the-way-back"
+                                .formatted(other, columns.number()));
+            }
+        }
         Guard guard = triggers.guard();
         String keySql =
                 requireNonNullElse(
@@ -263,6 +271,10 @@ record TargetTable(
                         + ' '
                         + Objects.toString(columns().date(), "");
         return catalog.mentioned(catalog.expanded(sql));
+    }
+
+    boolean isGuardedWithKey() {
+        return guard != null && guard.hasKey(keySql);
     }
 
     boolean hasKeyColumn() {

@@ -45,11 +45,13 @@ public final class KeylessDraws {
     private final SqlTable table;
     private final AccountCalls accounts;
     private final SequenceName sequence;
+    private final boolean usesKeys;
     private final Map<String, Name> names = new HashMap<>();
     private final Map<Object, List<InferredDraw>> awaited = new LinkedHashMap<>();
     private final Set<String> summarizedSeries = new HashSet<>();
     private final List<Change> certain = new ArrayList<>();
     private final Map<Object, String> doubts = new LinkedHashMap<>();
+    private boolean doubtsKeyedRow;
 
     /** What the rows show about one name. */
     private static final class Name {
@@ -63,7 +65,9 @@ public final class KeylessDraws {
         }
     }
 
-    private KeylessDraws(InvoiceTable described, SqlTable table, AccountCalls accounts) {
+    private KeylessDraws(
+            InvoiceTable described, SqlTable table, AccountCalls accounts, boolean usesKeys) {
+        this.usesKeys = usesKeys;
         this.described = described;
         this.table = table;
         this.accounts = accounts;
@@ -74,11 +78,17 @@ public final class KeylessDraws {
      * Compares all accounts of the table's sequence with its rows.
      *
      * @param summarizedRows how many rows of the table have a summarized number
+     * @param usesKeys whether the table has been switched, or has drawn with its keys. Otherwise
+     *     the user has filled them, and a key says nothing about a row's past.
      */
     public static KeylessDraws read(
-            InvoiceTable described, SqlTable table, AccountCalls accounts, long summarizedRows)
+            InvoiceTable described,
+            SqlTable table,
+            AccountCalls accounts,
+            long summarizedRows,
+            boolean usesKeys)
             throws SQLException {
-        KeylessDraws draws = new KeylessDraws(described, table, accounts);
+        KeylessDraws draws = new KeylessDraws(described, table, accounts, usesKeys);
         accounts.read(draws.sequence, " AND state <> 'skipped'", draws::add);
         for (List<InferredDraw> ofRow : draws.awaited.values()) {
             draws.judge(ofRow.stream().filter(draws::mayBeOwn).toList());
@@ -121,15 +131,21 @@ public final class KeylessDraws {
                 || described.databaseName().equals(TableNames.database(name));
     }
 
-    /**
-     * A row that has a key is a new document, unless its id is a UUID or its number is still open.
-     */
+    /** A new row has not drawn, unless its id is a UUID or the number is still open. */
     private boolean mayBeOwn(InferredDraw draw) {
         Document row = requireNonNull(draw.row());
         return admits(draw.key().name())
                 && (RowKey.isUuid(row.id())
-                        || (!nameOf(draw).isForeign()
-                                && (row.key() == null || draw.account().isOpen())));
+                        || (!nameOf(draw).isForeign() && (!isNew(row) || draw.account().isOpen())));
+    }
+
+    private boolean isNew(Document row) {
+        return usesKeys && row.key() != null;
+    }
+
+    private void doubt(Document row, String reason) {
+        doubts.put(row.id(), reason);
+        doubtsKeyedRow |= row.key() != null;
     }
 
     private void judge(List<InferredDraw> draws) throws SQLException {
@@ -148,8 +164,8 @@ public final class KeylessDraws {
                 && !hasDrawnWithKey(row)) {
             certain.add(new Change(row, draw.numbered()));
         } else {
-            doubts.put(
-                    row.id(),
+            doubt(
+                    row,
                     draw.doubt()
                             + (draw.account().isOpen()
                                     ? " Otherwise complete, settle or void that number."
@@ -179,13 +195,13 @@ public final class KeylessDraws {
         }
         Set<Object> known = ids();
         for (Document row : table.due(Integer.MAX_VALUE)) {
-            if (row.key() == null
+            if (!isNew(row)
                     && row.problem() == null
                     && !known.contains(row.id())
                     && ranges.getOrDefault(row.seriesOrEmpty(), List.of()).stream()
                             .anyMatch(range -> range.admits(row.date()))) {
-                doubts.put(
-                        row.id(),
+                doubt(
+                        row,
                         "the table lacks summarized numbers, and this row may have had one. If it was issued with a number, run in the database: %s;"
                                 .formatted(
                                         table.updateStatement(
@@ -202,6 +218,11 @@ public final class KeylessDraws {
     /** For each row that may have drawn a number, by its id, the reason and the remedy. */
     public Map<Object, String> doubts() {
         return doubts;
+    }
+
+    /** Whether a row in doubt has a key. */
+    public boolean doubtsKeyedRow() {
+        return doubtsKeyedRow;
     }
 
     /** The ids of the certain and the doubtful rows. */

@@ -58,6 +58,10 @@ public record TableSettings(Map<TableKey, String> values, @Nullable Path file) {
      */
     public static QualifiedName sequence(
             String text, String schema, Function<String, StartupException> bad) {
+        if (text.contains("{tenant}")) {
+            throw bad.apply(
+                    "only Hibernate replaces {tenant}, so name the sequence of one tenant; see docs/reference/after-commit.md#tenants");
+        }
         try {
             QualifiedName name = Parser.sequenceName(text);
             return name.schema() == null ? new QualifiedName(schema, name.name()) : name;

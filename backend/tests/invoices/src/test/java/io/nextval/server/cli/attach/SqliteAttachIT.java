@@ -18,6 +18,9 @@ import java.util.stream.Stream;
 
 /** {@code nextval attach} on SQLite, and its answers to wrong input. */
 final class SqliteAttachIT extends AbstractGuardIT {
+    private static final String OF_EARLIER_RELEASE =
+            " WITH SERIES PER YEAR FORMAT 'INV-{YYYY}-{N}' WITH ACCOUNTS";
+
     private Path files = Path.of("");
 
     @Override
@@ -224,6 +227,57 @@ final class SqliteAttachIT extends AbstractGuardIT {
         assertThat(site.run(1, "attach", site.invoice("--apply", "--switch")))
                 .contains("Check this row first: id 2");
         assertThat(site.takenOver()).containsExactly("a|1|1");
+    }
+
+    @Test
+    void aSwitchNeedsTheSequenceThatHasNumberedTheTable() throws Exception {
+        Site site = site("mistyped");
+        site.execute(INSERT + "(1, 'a', 'paid', '2026-01-02', 'INV-2026-1')");
+        String[] options = site.invoice(YEARLY, "--apply", "--switch");
+        assertThat(site.run(2, "attach", options)).contains("mistyped.invoices does not exist");
+        assertUnchanged(site);
+
+        Sql.execute(site.cluster(), "CREATE SCHEMA mistyped");
+        Sql.execute(site.cluster(), "CREATE SEQUENCE mistyped.invoices" + OF_EARLIER_RELEASE);
+        assertThat(site.run(2, "attach", site.invoice("--apply", "--switch")))
+                .contains("has issued none of its numbers");
+
+        options[1] = "--table=inv_{tenant}=invoice";
+        assertThat(site.run(2, "attach", options)).contains("name the sequence of one tenant");
+    }
+
+    @Test
+    void aKeyColumnThatTheUserHasFilledGivesNoSecondNumber() throws Exception {
+        Site site = site("filled", "code varchar(40), uid varchar(36)");
+        Sql.execute(site.cluster(), "CREATE SCHEMA filled");
+        Sql.execute(site.cluster(), "CREATE SEQUENCE filled.invoices" + OF_EARLIER_RELEASE);
+        for (int id = 1; id <= 2; id++) {
+            site.execute(INSERT + "(" + id + ", 'a', 'open', '2026-01-02', NULL)");
+            site.drawWithoutKey(id, "a", "2026-01-02", true);
+        }
+        site.execute("UPDATE invoice SET code = NULL, uid = hex(randomblob(16)) WHERE id = 2");
+
+        assertThat(site.run(1, "number", site.invoice("--key-column=uid", "--once")))
+                .contains("rows that cannot be numbered as they are: 1");
+        assertThat(site.run(1, "attach", site.invoice("--key-column=uid", "--apply", "--switch")))
+                .contains("has drawn INV-2026-2", "have keys already", "Nothing was changed");
+        assertThat(site.rows("SELECT id FROM invoice WHERE code IS NULL")).containsExactly("2");
+
+        site.execute("UPDATE invoice SET code = 'INV-2026-2' WHERE id = 2");
+        site.apply("--key-column=uid", "--switch");
+        site.insertDue();
+        site.run(0, "number", site.option(), "--once");
+        assertThat(site.codes()).hasSize(3).doesNotContain("");
+    }
+
+    @Test
+    void aSequenceNumbersOneColumnOfATable() throws Exception {
+        Site site = site("two_columns", "code varchar(40), cancel_code varchar(40)");
+        site.apply(YEARLY);
+        String[] options = site.invoice("--apply");
+        options[2] = "--number-column=cancel_code";
+
+        assertThat(site.run(2, "attach", options)).contains("already numbers its column code");
     }
 
     @Test

@@ -81,7 +81,7 @@ final class ReleasedKeylessTableIT {
         shop.execute("UPDATE invoice SET code = '" + unannounced + "' WHERE id = 2104");
         assertThat(run(2, "number", "--once")).contains("has no key-column", "nextval attach");
 
-        addKey(0);
+        assertThat(addKey(0)).contains(unstored + " (id 2103)");
         run(0, "number", "--once");
 
         assertThat(shop.codes()).endsWith("", "INV-2026-1053", unstored, unannounced);
@@ -90,11 +90,12 @@ final class ReleasedKeylessTableIT {
 
     @Test
     void aRowThatMayHaveHadANumberGetsNoKey() throws Exception {
-        shop.execute("UPDATE invoice SET code = NULL WHERE id IN (7, 2099)");
+        shop.execute("UPDATE invoice SET code = NULL WHERE id IN (7, 8, 2099)");
         shop.execute("INSERT INTO invoice VALUES (2102, 'beta', 'issued', '2026-06-03')");
 
         assertThat(addKey(1))
                 .contains(
+                        "WHERE id IN (2099, 7, 8)",
                         "id 7: the table lacks summarized numbers",
                         "id 2099: a numbering without a key column has drawn INV-2026-1050");
         run(1, "number", "--once");
@@ -103,7 +104,7 @@ final class ReleasedKeylessTableIT {
                         Sql.rows(
                                 servers.database("postgres"),
                                 "SELECT id FROM invoice WHERE code IS NULL ORDER BY id"))
-                .containsExactly("7", "2099", "2101");
+                .containsExactly("7", "8", "2099", "2101");
         assertThat(shop.codes()).endsWith("INV-2026-1051");
     }
 
