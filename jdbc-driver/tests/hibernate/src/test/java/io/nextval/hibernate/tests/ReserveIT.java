@@ -29,6 +29,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.Callable;
@@ -158,7 +159,9 @@ final class ReserveIT {
     void shrinksAfterABulkJob(Way way) throws SQLException {
         ids.create(way, "");
         Instance instance = ids.start(way, "reserveTime=3");
-        fill(instance, 20_000);
+        // How many ids three seconds take depends on the machine.
+        await().atMost(PATIENCE)
+                .until(() -> Collections.max(instance.insert(5_000)) + 5_000 < ids.drawn());
         long reserved = ids.drawn();
 
         List<Long> later = new ArrayList<>();
