@@ -32,6 +32,7 @@
       org.hibernate.boot
       org.hibernate.boot.model.naming
       org.hibernate.boot.model.relational
+      org.hibernate.boot.model.relational.internal
       org.hibernate.boot.registry
       org.hibernate.boot.spi
       org.hibernate.bytecode.enhance.spi
