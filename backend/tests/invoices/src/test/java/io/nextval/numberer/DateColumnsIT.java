@@ -353,8 +353,11 @@ final class DateColumnsIT {
             throws Exception {
         String url = create(engine, type, "'%s'", List.of(value, value, "2026-03-02"));
         cluster(IN_BERLIN + " WITH DATES IN ORDER");
+        DocumentNumberer.Builder invoices = lab.invoices(url).date("issued").when("id <> 2");
+        // MariaDB's TIMESTAMP has a zone of its own.
         DocumentNumberer numberer =
-                lab.start(lab.invoices(url).date("issued").timestampZone(BERLIN).when("id <> 2"));
+                lab.start(
+                        type.equals("timestamp NULL") ? invoices : invoices.timestampZone(BERLIN));
 
         assertThat(number(numberer, 3)).isEqualTo("2026-1");
         assertThatThrownBy(() -> number(numberer, 1))

@@ -65,7 +65,7 @@ final class SummarizeAfterIT {
     }
 
     @Test
-    void holdsAnEntityThatHasLostItsSummarizedNumber() throws SQLException {
+    void continuesAfterASummaryAndAsksForAGuard() throws SQLException {
         try (SessionFactory factory = shop.open(Brief.class)) {
             store(factory, new Brief());
             Shop.awaitStates("summarized");
@@ -80,18 +80,7 @@ final class SummarizeAfterIT {
                                                         CLUSTER,
                                                         "SELECT state, last_number FROM nextval.numbers"))
                                         .containsExactly("summarized|2"));
-        Shop.sql("UPDATE Brief SET number = NULL WHERE id = 1");
-
-        shop.open(Brief.class);
-
-        await().atMost(LONG)
-                .untilAsserted(
-                        () ->
-                                assertThat(shop.logged)
-                                        .anyMatch(
-                                                line ->
-                                                        line.contains(
-                                                                "its key had 1, which is summarized")));
+        assertThat(shop.logged).anyMatch(line -> line.contains("Brief has no guard trigger"));
     }
 
     @MappedSuperclass

@@ -423,6 +423,7 @@ final class OpenSourceSchemasIT {
                 "--sequence-options=" + options,
                 "--apply",
                 "--accept-old-numbers",
+                "--accept-begin-immediate",
                 "--write-table-file=" + drill.file(sequence));
         assertThat(drill.runWith(0, "audit", file)).contains("from before the first account");
     }

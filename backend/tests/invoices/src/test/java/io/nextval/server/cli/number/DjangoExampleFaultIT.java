@@ -79,8 +79,15 @@ final class DjangoExampleFaultIT {
     void printsWhatItsReadmeSaysAndPassesItsOwnTests() {
         assertThat(withoutYears(printed))
                 .containsSubsequence(withoutYears(blocks("text")).lines().toList())
-                .contains(COMPLETE)
                 .containsPattern("Ran [1-9]\\d* tests in .*\n\nOK\n");
+        assertLacksOnlyStrictness(printed);
+    }
+
+    /** The guard becomes strict with --apply, after the counters have moved. */
+    private static void assertLacksOnlyStrictness(String output) {
+        assertThat(output.lines().filter(line -> line.startsWith("Run ")))
+                .containsExactly(
+                        "Run a step of the migration: The guard refuses every number that the numbering has not stored.");
     }
 
     @Test
@@ -97,7 +104,7 @@ final class DjangoExampleFaultIT {
             checkFile("0003_nextval_back.sql", section(advice, "The way back"));
 
             before.shell("python3 manage.py migrate invoices");
-            assertThat(before.nextval("attach", options)).contains(COMPLETE);
+            assertLacksOnlyStrictness(before.nextval("attach", options));
             before.shell("python3 manage.py migrate invoices 0002");
             parts.add("nextval_key"); // the way back keeps the keys
             assertThat(before.rows(PARTS)).containsExactlyInAnyOrderElementsOf(parts);

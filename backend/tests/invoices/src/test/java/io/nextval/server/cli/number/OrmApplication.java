@@ -67,8 +67,9 @@ record OrmApplication(Servers servers, Path directory) {
 
     /** Takes the table over, and requires that the ORM has run the whole migration. */
     void apply() {
-        assertThat(nextval("attach", OPTIONS)).contains("The table lacks nothing.");
-        nextval("attach", OPTIONS, "--apply", "--strict-guard");
+        assertThat(nextval("attach", OPTIONS, "--no-strict-guard"))
+                .contains("The table lacks nothing.");
+        nextval("attach", OPTIONS, "--apply");
     }
 
     /** Runs a command with the table file in this JVM. It must succeed. */
