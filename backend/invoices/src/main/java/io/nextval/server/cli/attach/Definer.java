@@ -1,34 +1,33 @@
 package io.nextval.server.cli.attach;
 
 import io.nextval.numbering.sql.columns.TableName;
+import io.nextval.numbering.sql.database.Database;
+
+import org.jspecify.annotations.Nullable;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 
 /**
  * The user as whom a trigger runs in MySQL and MariaDB. If that user lacks a privilege, the
- * application's writes fail. Only its own grants on whole tables count: a trigger needs more
- * columns than the numbering, and gets no role in MariaDB, and only default roles in MySQL. One
- * thread.
+ * application's writes fail. Only grants on whole tables count, because a trigger needs more
+ * columns than the numbering. A trigger gets no role in MariaDB, and the roles of a login in MySQL.
+ * One thread.
  *
  * @param account as {@code user@host}
  */
 record Definer(TargetTable target, MySqlDialect dialect, String account) {
-    /** A user sees its own grants, or those of all users, among which a dropped one has none. */
-    private static final String IS_VISIBLE =
-            """
-            (SELECT count(DISTINCT grantee) > 1 OR max(grantee) = %s \
-            FROM information_schema.user_privileges)""";
+    private static final int NO_SUCH_USER = 1141;
 
-    private static final String GRANTS =
-            """
-            SELECT privilege_type FROM information_schema.user_privileges WHERE grantee = %1$s \
-            UNION SELECT privilege_type FROM information_schema.schema_privileges \
-            WHERE grantee = %1$s AND %2$s LIKE table_schema \
-            UNION SELECT privilege_type FROM information_schema.table_privileges \
-            WHERE grantee = %1$s AND table_schema = %2$s AND table_name = %3$s""";
+    private static final String DEFAULT_ROLES =
+            "SELECT CONCAT(default_role_user, '@', default_role_host) FROM mysql.default_roles WHERE CONCAT(user, '@', host) = ?";
+
+    /** With these settings, a login gets roles that are not among its default roles. */
+    private static final String FURTHER_ROLES =
+            "@@activate_all_roles_on_login OR @@mandatory_roles <> ''";
 
     /** The user who defines the triggers that the command creates. */
     static Definer ofSession(TargetTable target, MySqlDialect dialect) throws SQLException {
@@ -42,7 +41,8 @@ record Definer(TargetTable target, MySqlDialect dialect, String account) {
      */
     List<String> lacks(String source) throws SQLException {
         List<String> lacking = new ArrayList<>();
-        if (!target.session().holds(IS_VISIBLE.formatted(grantee()))) {
+        Grants grants = grants();
+        if (grants == null) {
             return lacking;
         }
         List<String> needed = new ArrayList<>(List.of("TRIGGER"));
@@ -52,32 +52,70 @@ record Definer(TargetTable target, MySqlDialect dialect, String account) {
         if (source.contains("SET NEW.")) {
             needed.add("UPDATE");
         }
-        needed.removeAll(grantsOn(target.table()));
-        needed.forEach(privilege -> lacking.add(privilege + " ON " + target.table()));
+        for (String privilege : needed) {
+            if (!has(grants, privilege, target.table())) {
+                lacking.add(privilege + " ON " + target.table());
+            }
+        }
         for (String table : Privileges.tablesIn(source)) {
             if (target.session().accepts("SELECT 1 FROM " + table + " WHERE 1 = 0")
-                    && !grantsOn(table).contains("SELECT")) {
+                    && !has(grants, "SELECT", table)) {
                 lacking.add("SELECT ON " + table);
             }
         }
         return lacking;
     }
 
-    private List<String> grantsOn(String table) throws SQLException {
+    private boolean has(Grants grants, String privilege, String table) throws SQLException {
         TableName name = Objects.requireNonNull(TableName.parse(table));
         String schema = name.schema();
         if (schema == null) {
             schema = target.catalog().relation().schema();
         }
-        String sql =
-                GRANTS.formatted(
-                        grantee(),
+        Set<String> held =
+                grants.on(
                         schema == null ? "DATABASE()" : dialect.literal(schema),
-                        dialect.literal(name.name()));
-        return target.session().rows(sql).stream().map(row -> row.get(0)).toList();
+                        name.name(),
+                        false);
+        return held.contains(privilege) || held.contains(Grants.ALL);
     }
 
-    private String grantee() {
-        return dialect.literal(account.replaceFirst("(?s)(.*)@(.*)", "'$1'@'$2'"));
+    /** Returns null if the session cannot see all that a trigger gets. */
+    private @Nullable Grants grants() throws SQLException {
+        Session session = target.session();
+        String show = "SHOW GRANTS FOR " + quoted(account);
+        try {
+            if (dialect.isMariaDb()) {
+                return new Grants(target, session.rows(show));
+            } else if (account.equals(ofSession(target, dialect).account)) {
+                return new Grants(target, session.rows("SHOW GRANTS"));
+            }
+            List<List<String>> own = session.rows(show);
+            if (session.holds(FURTHER_ROLES)) {
+                return null;
+            }
+            List<String> roles =
+                    session.rows(DEFAULT_ROLES, List.of(account)).stream()
+                            .map(row -> quoted(row.get(0)))
+                            .toList();
+            return new Grants(
+                    target,
+                    roles.isEmpty()
+                            ? own
+                            : session.rows(show + " USING " + String.join(", ", roles)));
+        } catch (SQLException e) {
+            if (Database.isOfServer(e)) {
+                throw e;
+            }
+            return e.getErrorCode() == NO_SUCH_USER ? new Grants(target, List.of()) : null;
+        }
+    }
+
+    /** A role of MariaDB has no host. */
+    private String quoted(String name) {
+        int at = name.lastIndexOf('@');
+        String host = name.substring(at + 1);
+        return dialect.quoted(name.substring(0, Math.max(at, 0)))
+                + (host.isEmpty() ? "" : '@' + dialect.quoted(host));
     }
 }

@@ -1,6 +1,6 @@
 package io.nextval.server.cli.attach;
 
-import static java.util.Objects.requireNonNullElse;
+import static io.nextval.server.cli.attach.Grants.ALL;
 
 import io.nextval.numbering.sql.catalog.TableCatalog.Relation;
 import io.nextval.numbering.sql.database.JdbcColumns;
@@ -13,7 +13,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -26,7 +25,6 @@ final class Privileges {
             List.of(1044, 1142, 1143, 1227, 1290, 1419, 1792);
 
     private static final int SQLITE_READ_ONLY = 8;
-    private static final String ALL = "ALL PRIVILEGES";
     private static final String POSTGRES =
             """
             SELECT unnest(ARRAY[CASE WHEN pg_has_role(relowner, 'USAGE') THEN 'ALTER' END, \
@@ -35,17 +33,13 @@ final class Privileges {
             CASE WHEN has_any_column_privilege(oid, 'UPDATE') THEN 'UPDATE' END]) FROM pg_class WHERE oid = to_regclass(%s)""";
     private static final String WRITERS_WITHOUT_SELECT =
             """
-            SELECT quote_ident(rolname) FROM pg_roles r, pg_class c WHERE c.oid = to_regclass(%s) AND rolname !~ '^pg_' \
+            SELECT quote_ident(rolname) FROM pg_roles r, pg_class c WHERE c.oid = to_regclass(%s) AND rolcanlogin \
             AND has_any_column_privilege(r.oid, to_regclass(%s), 'INSERT, UPDATE') AND NOT (has_any_column_privilege(r.oid, c.oid, 'SELECT') \
             AND has_schema_privilege(r.oid, relnamespace, 'USAGE')) ORDER BY 1""";
     private static final Pattern READ_TABLE =
             Pattern.compile(
                     "(?i)(?<!DISTINCT )\\b(?:FROM|JOIN)\\s++(%1$s(?:\\.%1$s)?)"
                             .formatted("(?:\"[^\"]++\"|`[^`]++`|\\p{L}[\\p{L}\\d_$]*+)"));
-    private static final Pattern GRANT =
-            Pattern.compile(
-                    "(GRANT|REVOKE) (.+?) ON %1$s\\.%1$s (?:TO|FROM) "
-                            .formatted("(\\*|`(?:[^`]|``)++`|\"(?:[^\"]|\"\")++\"|[\\w$]++)"));
 
     private final TargetTable target;
     private final Session session;
@@ -59,33 +53,12 @@ final class Privileges {
                     .forEach(each -> held.add(each.toString()));
         } else if (target.dialect() instanceof MySqlDialect mySql
                 && session.accepts("SHOW GRANTS")) {
-            readGrants(mySql);
+            Relation relation = target.catalog().relation();
+            held.addAll(
+                    new Grants(target, session.rows("SHOW GRANTS"))
+                            .on(mySql.schema(relation), relation.name(), true));
         } else { // SQLite has no privileges, and neither has a server with --skip-grant-tables
             held.addAll(List.of(ALL, "SUPER"));
-        }
-    }
-
-    /** Unlike information_schema, SHOW GRANTS includes the active roles. */
-    private void readGrants(MySqlDialect dialect) throws SQLException {
-        Relation relation = target.catalog().relation();
-        for (List<String> row : session.rows("SHOW GRANTS")) {
-            Matcher grant = GRANT.matcher(row.get(0));
-            if (!grant.lookingAt()) {
-                continue;
-            }
-            String schema = requireNonNullElse(target.catalog().storedName(grant.group(3)), "%");
-            String table = target.catalog().storedName(grant.group(4));
-            String covers =
-                    "SELECT 1 FROM DUAL WHERE %s LIKE ?".formatted(dialect.schema(relation));
-            if ((table == null || table.equalsIgnoreCase(relation.name()))
-                    && !session.rows(covers, List.of(schema)).isEmpty()) {
-                List<String> names =
-                        List.of(grant.group(2).replaceAll(" \\(.*?\\)", "").split(", ?", -1));
-                names.forEach(grant.group(1).equals("GRANT") ? held::add : held::remove);
-                if (names.contains(ALL) && grant.group(3).equals("*")) {
-                    held.add("SUPER");
-                }
-            }
         }
     }
 
@@ -117,7 +90,7 @@ final class Privileges {
 
     /**
      * Reports the privileges that the steps need and the user lacks. Without --apply, another user
-     * may run the steps later.
+     * may run the steps later, and on another server, so a note says what --apply would refuse.
      */
     void check(Migration migration, boolean applies, Findings findings) throws SQLException {
         List<Step> steps = migration.effective();
@@ -128,16 +101,16 @@ final class Privileges {
                     "the server has a binary log, and so refuses this user's triggers. Set log_bin_trust_function_creators = 1 on the server, or connect as a user with SUPER");
         }
         lacking.removeIf(this::has);
-        if (applies && !lacking.isEmpty()) {
-            findings.harms.add(
+        Set<String> refusals = applies ? findings.harms : findings.notes;
+        if (!lacking.isEmpty()) {
+            refusals.add(
                     "the user may not run the migration, which needs the rights for %s. Connect as the table's owner, or let the owner run the migration"
                             .formatted(String.join(", ", lacking)));
-        }
-        if (applies && lacking.isEmpty() && target.dialect() instanceof MySqlDialect mySql) {
+        } else if (target.dialect() instanceof MySqlDialect mySql) {
             checkDefiner(Definer.ofSession(target, mySql), migration, findings);
         }
-        if (applies && isReplica()) {
-            findings.harms.add(
+        if (isReplica()) {
+            refusals.add(
                     "the server is a replica, or read-only as a replica is. Connect to the primary. If this is a promoted MySQL or MariaDB replica, run RESET REPLICA ALL on it");
         }
     }
@@ -158,8 +131,13 @@ final class Privileges {
         }
         if (!lacking.isEmpty()) {
             findings.harms.add(
-                    "the new triggers would run as %s, who lacks %s, so the application's writes could fail. Grant that to the user itself, not to a role or for single columns, or connect as another user"
-                            .formatted(definer.account(), String.join(", ", lacking)));
+                    "the new triggers would run as %s, who lacks %s, so the application's writes could fail. Grant that on the whole table to the user itself%s, or connect as another user"
+                            .formatted(
+                                    definer.account(),
+                                    String.join(", ", lacking),
+                                    definer.dialect().isMariaDb()
+                                            ? ", not to a role"
+                                            : " or to a default role"));
         }
     }
 

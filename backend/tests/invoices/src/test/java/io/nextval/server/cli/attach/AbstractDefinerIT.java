@@ -38,28 +38,6 @@ interface AbstractDefinerIT {
     }
 
     @Test
-    default void aUserWithOnlyTheGrantsOfARoleDoesNotBecomeTheDefiner() throws Exception {
-        Site site = siteWithoutSuper("by_role");
-        site.execute("CREATE ROLE owners", "GRANT ALL ON by_role.* TO owners");
-        Site user = user(site, "owners");
-        boolean isMariaDb = site.database().startsWith("jdbc:mariadb:");
-        site.execute(
-                "SET DEFAULT ROLE owners " + (isMariaDb ? "FOR" : "TO") + " by_role@localhost");
-
-        Site.Result result = user.attempt("attach", user.invoice(YEARLY, "--apply"));
-        site.insertDue();
-        site.execute("UPDATE invoice SET status = 'paid'", "DELETE FROM invoice");
-        assertThat(result.text())
-                .contains("who lacks SELECT ON invoice, TRIGGER ON invoice, UPDATE ON invoice");
-
-        site.execute("GRANT SELECT, UPDATE, TRIGGER ON invoice TO by_role@localhost");
-        user.apply(YEARLY);
-        site.insertDue();
-        site.number();
-        site.execute("DELETE FROM invoice");
-    }
-
-    @Test
     default void replacesTriggersWhoseDefinerIsGone() throws Exception {
         Site site = siteWithoutSuper("departed");
         user(site, "ALL ON departed.*").apply(YEARLY);

@@ -243,4 +243,30 @@ final class MariaDbBinaryLogIT extends AttachFixture implements AbstractDefinerI
                             });
         }
     }
+
+    @Test
+    void aDefinerLacksTheGrantsOfItsRoles() throws Exception {
+        Site site = siteWithoutSuper("by_role");
+        site.execute(
+                "CREATE ROLE owners",
+                "GRANT ALL ON by_role.* TO owners",
+                "CREATE USER by_role@localhost",
+                "GRANT owners TO by_role@localhost",
+                "SET DEFAULT ROLE owners FOR by_role@localhost");
+        String url = site.database().replace("user=root", "user=by_role");
+        Site user = new Site(site.name(), url, site.cluster(), site.directory());
+
+        assertThat(user.run(1, "attach", user.invoice(YEARLY))).contains("who lacks SELECT");
+        Site.Result result = user.attempt("attach", user.invoice(YEARLY, "--apply"));
+        site.insertDue();
+        site.execute("UPDATE invoice SET status = 'paid'", "DELETE FROM invoice");
+        assertThat(result.text())
+                .contains("who lacks SELECT ON invoice, TRIGGER ON invoice, UPDATE ON invoice");
+
+        site.execute("GRANT SELECT, UPDATE, TRIGGER ON invoice TO by_role@localhost");
+        user.apply(YEARLY);
+        site.insertDue();
+        site.number();
+        site.execute("DELETE FROM invoice");
+    }
 }

@@ -3,6 +3,7 @@ package io.nextval.server.cli.attach;
 import static io.nextval.server.cli.attach.Site.YEARLY;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nextval.server.mysql.MySqlServers;
 import io.nextval.testkit.Sql;
@@ -41,6 +42,45 @@ final class MySqlAttachIT extends AbstractMySqlAttachIT implements AbstractDefin
     @AfterEach
     void distrustCreators() throws SQLException {
         Sql.execute(url("", "root"), "SET GLOBAL log_bin_trust_function_creators = 0");
+    }
+
+    @Test
+    void aDefinerHasTheGrantsOfItsDefaultRoles() throws Exception {
+        Site site = siteWithoutSuper("by_role");
+        site.execute(
+                "CREATE ROLE owners, admins",
+                "GRANT ALL ON by_role.* TO owners",
+                "GRANT owners TO admins",
+                "CREATE USER colleague",
+                "GRANT ALL ON by_role.* TO colleague",
+                "CREATE USER by_role@localhost DEFAULT ROLE admins");
+        Site user =
+                new Site(site.name(), url("by_role", "by_role"), site.cluster(), site.directory());
+        String definers =
+                "SELECT DISTINCT definer FROM information_schema.triggers WHERE trigger_schema = 'by_role' AND event_manipulation <> 'DELETE'";
+
+        user.apply(YEARLY);
+        site.insertDue();
+        site.number();
+        user.apply();
+        site.apply();
+        String colleague = url("by_role", "colleague");
+        new Site(site.name(), colleague, site.cluster(), site.directory()).apply();
+        assertThat(site.rows(definers)).containsExactly("by_role@localhost");
+
+        site.execute("SET DEFAULT ROLE NONE TO by_role@localhost");
+        site.execute("SET GLOBAL activate_all_roles_on_login = 1");
+        try {
+            site.insertDue();
+            site.apply();
+            assertThat(site.rows(definers)).containsExactly("by_role@localhost");
+        } finally {
+            site.execute("SET GLOBAL activate_all_roles_on_login = 0");
+        }
+
+        assertThatThrownBy(site::insertDue).hasMessageContaining("denied");
+        site.apply();
+        site.insertDue();
     }
 
     @Test

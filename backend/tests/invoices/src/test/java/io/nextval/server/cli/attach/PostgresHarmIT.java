@@ -373,13 +373,14 @@ final class PostgresHarmIT extends AttachFixture {
         Site site = site("unreadable");
         site.execute(
                 "CREATE TABLE customer AS SELECT text 'acme' AS name",
-                "CREATE USER cashier; GRANT ALL ON invoice TO cashier");
+                "CREATE ROLE writers; GRANT ALL ON invoice TO writers",
+                "CREATE USER cashier IN ROLE writers");
         String where = "--where=tenant IN (SELECT name FROM customer)";
         assertThat(site.run(1, "attach", site.invoice(YEARLY, where, "--apply")))
                 .contains("the guard reads customer", "the writes of cashier would fail");
         assertUnchanged(site);
 
-        site.execute("GRANT SELECT ON customer TO cashier");
+        site.execute("CREATE ROLE readers ROLE cashier; GRANT SELECT ON customer TO readers");
         site.apply(YEARLY, where);
         as("cashier", site).insertDue();
     }
