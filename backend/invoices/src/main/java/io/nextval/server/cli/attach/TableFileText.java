@@ -69,7 +69,7 @@ final class TableFileText {
                         case WHEN -> unless(TableDescription.ALL, columns.when());
                         case ORDER_BY -> columns.orderBy();
                         case TOUCH_COLUMN -> columns.touch();
-                        case STRICT_GUARD -> Boolean.toString(isStrict);
+                        case STRICT_GUARD -> isStrict ? null : "false";
                     };
             if (value != null) {
                 values.put(key, value);

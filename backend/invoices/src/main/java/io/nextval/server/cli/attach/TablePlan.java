@@ -236,14 +236,16 @@ final class TablePlan {
     void inspect(long unused) throws IOException, SQLException {
         noteLimits();
         states.addAll(StateReport.of(target, request.accepted().oldNumbers(), findings));
-        String script = migration.script(migration.steps());
+        // A table in use, such as a re-created one, keeps the mode of the guard that it gets first.
+        boolean regainsGuard = target.guard() == null && counts.hasDrawn && !isInferred;
+        String script = migration.script(regainsGuard ? migration.effective() : migration.steps());
         String shown = script.isEmpty() ? "-- The table lacks nothing." : Migration.HEADER + script;
         report.details("Migration", shown.lines().toList());
         // A repeated run must not empty the file of the first.
         if (!script.isEmpty()) {
             write(files.migrationFile(), Migration.HEADER + script + '\n');
         }
-        List<Step> takeover = new ArrayList<>(migration.strictGuard());
+        List<Step> takeover = new ArrayList<>(regainsGuard ? List.of() : migration.strictGuard());
         takeover.addAll(migration.record());
         report.details(
                 "Takeover, which only --apply runs", migration.script(takeover).lines().toList());
@@ -351,11 +353,12 @@ final class TablePlan {
             findings.notes.add(
                     "the guard becomes strict, and refuses the application's own numbers. If the application still gives them, add --no-strict-guard");
         }
-        if (Objects.equals(target.described().strictGuard(), !isStrict)
+        if (Objects.requireNonNullElse(target.described().strictGuard(), wasStrict || isStrict)
+                        != isStrict
                 && files.tableFile() == null) {
             findings.notes.add(
-                    "write strict-guard = %s into the table file, or pass --write-table-file"
-                            .formatted(isStrict));
+                    (isStrict ? "remove strict-guard from" : "write strict-guard = false into")
+                            + " the table file, or pass --write-table-file");
         }
         for (String sql : Arrays.asList(target.columns().series(), target.columns().date())) {
             if (sql != null && target.catalog().field(sql) == null) {

@@ -298,6 +298,8 @@ final class SqliteAttachIT extends AbstractGuardIT {
             throws Exception {
         Site site = site("rebuilt_" + isStrict + migratesFirst);
         site.apply(YEARLY, isStrict ? "--strict-guard" : "--no-strict-guard");
+        // Release 0.8.0 refuses the key, and reads the file during a rolling upgrade.
+        assertThat(Files.readString(site.file()).contains("strict-guard")).isEqualTo(!isStrict);
         site.insertDue();
         site.number();
         site.execute(
@@ -326,7 +328,7 @@ final class SqliteAttachIT extends AbstractGuardIT {
         Site site = site("outdated_mode");
         site.apply(YEARLY, "--no-strict-guard");
         assertThat(site.run(0, "attach", site.option(), "--apply", "--strict-guard"))
-                .contains("write strict-guard = true into the table file");
+                .contains("remove strict-guard from the table file");
 
         site.run(0, "attach", site.option(), "--apply");
         String foreign = INSERT + "(1, 'acme', 'open', '2026-01-02', 'INV-2026-1')";
