@@ -142,6 +142,9 @@ public interface DocumentTable {
     /** Called before the first draw from a sequence. It may create the sequence, or refuse it. */
     default void prepare(SequenceName sequence) throws SQLException {}
 
+    /** Called before each draw in a series. After an error, the rows of that series wait. */
+    default void requireSeries(String series) throws SQLException {}
+
     /** Called whenever a pass holds a row. */
     default void held(Document row, Hold hold) {}
 

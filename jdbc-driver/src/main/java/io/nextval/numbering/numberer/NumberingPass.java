@@ -15,6 +15,7 @@ import io.nextval.numbering.numberer.Turns.Lane;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -134,9 +135,16 @@ final class NumberingPass {
     /** Parks the rows whose counter may be behind another table. */
     private List<Document> withoutStoppedSeries(Sequence sequence, List<Document> documents)
             throws SQLException {
+        Map<String, SQLException> causes = new HashMap<>(taken.stoppedSeries(sequence.name()));
+        for (String series : documents.stream().map(Document::seriesOrEmpty).distinct().toList()) {
+            try {
+                table.requireSeries(series);
+            } catch (SQLException e) {
+                causes.put(series, e);
+            }
+        }
         List<Document> allowed = new ArrayList<>(documents);
-        for (Map.Entry<String, SQLException> each :
-                taken.stoppedSeries(sequence.name()).entrySet()) {
+        for (Map.Entry<String, SQLException> each : causes.entrySet()) {
             List<Document> waiting =
                     documents.stream()
                             .filter(row -> row.seriesOrEmpty().equals(each.getKey()))

@@ -416,4 +416,9 @@ public final class SqlTable implements DocumentTable {
         String unused = updates.touching(); // no number is drawn while that column is unsuitable
         owner.prepare(sequence);
     }
+
+    @Override
+    public void requireSeries(String series) throws SQLException {
+        owner.requireSeries(series);
+    }
 }

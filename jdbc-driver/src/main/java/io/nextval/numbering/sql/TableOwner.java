@@ -14,6 +14,9 @@ public interface TableOwner {
     /** See {@link io.nextval.numbering.DocumentTable#prepare}. */
     default void prepare(SequenceName sequence) throws SQLException {}
 
+    /** See {@link io.nextval.numbering.DocumentTable#requireSeries}. */
+    default void requireSeries(String series) throws SQLException {}
+
     /** See {@link io.nextval.numbering.DocumentTable#tenants}. */
     default List<Object> tenants() {
         return List.of();

@@ -40,7 +40,7 @@ import java.util.function.Consumer;
  */
 public final class CounterComparison implements AutoCloseable {
     private static final String MOVE_FORWARD =
-            "Stop any code that still gives numbers. Run nextval attach --apply with all tables of the sequence to move the counters forward, and add --take-over-again if they are attached already";
+            "If its number, series or date is wrong, correct the row. Otherwise stop any code that still gives numbers. Run nextval attach --apply with all tables of the sequence to move the counters forward, and add --take-over-again if they are attached already";
 
     private static final Codec<Advance> ADVANCES =
             new Codec<>() {
@@ -70,6 +70,7 @@ public final class CounterComparison implements AutoCloseable {
     private final Tally beyondRows = new Tally();
     private final Tally outside = new Tally();
     private Consumer<Repeat> repeats = repeat -> {};
+    private Consumer<String> seriesBehind = series -> {};
 
     /**
      * A number that the cluster has drawn for one row, and that a row outside {@code where} has
@@ -111,17 +112,23 @@ public final class CounterComparison implements AutoCloseable {
      * As {@link #warnings}, but only for the counters that are behind one table.
      *
      * @param readsAll false to read only the numbered rows with the greatest ids
+     * @param series takes the series of each such counter, which is empty if the sequence has none
      */
     public static List<String> behind(
             Connection cluster,
             SequenceName sequence,
             SequenceDefinition definition,
             SqlTable table,
-            boolean readsAll)
+            boolean readsAll,
+            Consumer<String> series)
             throws SQLException {
         try (CounterComparison comparison = new CounterComparison(cluster, sequence, definition)) {
-            comparison.numbers.read(table, new RowCounts(""), readsAll);
-            comparison.compare(List.of(), true);
+            RowCounts counts = new RowCounts("");
+            comparison.seriesBehind = series;
+            comparison.numbers.read(table, counts, readsAll);
+            if (counts.fitting > 0) {
+                comparison.compare(List.of(), true);
+            }
             return comparison.behind(MOVE_FORWARD);
         }
     }
@@ -349,6 +356,7 @@ public final class CounterComparison implements AutoCloseable {
             if (row != null && row.rank() - position.last() >= counters.step()) {
                 String example = name() + "id " + id(row) + " has " + row.text();
                 behind.add(() -> example + ", but the next number is " + next());
+                seriesBehind.accept(position.series());
                 beyond.values().stream()
                         .sorted(Comparator.comparingLong(Item::rank).reversed())
                         .forEach(each -> advances.add(new Advance(each, hasMoved())));

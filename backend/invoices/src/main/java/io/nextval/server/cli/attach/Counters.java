@@ -81,8 +81,7 @@ record Counters(Session cluster, SequenceName sequence, SequenceDefinition defin
     /** May report a counter twice. */
     void forEach(Consumer<Position> sink) throws SQLException {
         if (!definition.numbering().hasCounters()) {
-            List<String> row =
-                    cluster.rows("SELECT last_value, is_called FROM " + sequence.sql()).get(0);
+            List<String> row = onlyPosition();
             sink.accept(new Position("", Days.NONE, last(row.get(0), row.get(1)), Long.MIN_VALUE));
             return;
         }
@@ -107,6 +106,20 @@ record Counters(Session cluster, SequenceName sequence, SequenceDefinition defin
                 return;
             }
             from = page.get(page.size() - 1).get(0);
+        }
+    }
+
+    /** A user with only USAGE, as the numbering has, sees a position once it has been used. */
+    private List<String> onlyPosition() throws SQLException {
+        try {
+            return cluster.rows("SELECT last_value, is_called FROM " + sequence.sql()).get(0);
+        } catch (SQLException e) {
+            if (!"42501".equals(e.getSQLState())) {
+                throw e;
+            }
+            String used =
+                    "SELECT last_value, 't' FROM pg_sequences WHERE schemaname = ? AND sequencename = ? AND last_value IS NOT NULL";
+            return cluster.rows(used, names()).stream().findFirst().orElseThrow(() -> e);
         }
     }
 

@@ -49,7 +49,12 @@ record CheckedTable(SqlTable rows, @Nullable Channels channels) {
 
                     @Override
                     public void prepare(SequenceName sequence) throws SQLException {
-                        resources.counterCheck(table).require(table);
+                        resources.counterCheck(table).prepare(table);
+                    }
+
+                    @Override
+                    public void requireSeries(String series) throws SQLException {
+                        resources.counterCheck(table).require(series);
                     }
                 };
         return new CheckedTable(

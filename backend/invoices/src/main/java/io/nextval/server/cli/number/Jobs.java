@@ -147,6 +147,11 @@ public record Jobs(Resources resources, Duration patience, Streams streams) {
     }
 
     private boolean report(InvoiceTable table, Running running) {
+        CounterCheck counters = resources.counterCheck(table);
+        String behind = counters.behind(table);
+        if (behind != null) {
+            throw new StartupException(StartupException.EXIT_USAGE, behind);
+        }
         Summary rest = SingleRun.rest(table, running.numberer);
         boolean isComplete =
                 !running.numberer.isFailing()
@@ -161,7 +166,11 @@ public record Jobs(Resources resources, Duration patience, Streams streams) {
         reportRest(rest);
         count("numbers that are not announced", rest.unannounced());
         count("open numbers that their rows will not get", rest.missing());
-        return isComplete;
+        String doubt = counters.doubt(table);
+        if (doubt != null) {
+            streams.report("  WARNING: " + doubt);
+        }
+        return isComplete && doubt == null;
     }
 
     private boolean dryRun(InvoiceTable table, Forecast forecast) throws InterruptedException {

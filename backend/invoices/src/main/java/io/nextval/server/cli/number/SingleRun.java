@@ -88,8 +88,9 @@ final class SingleRun {
 
     private static boolean hasEnded(Numberer numberer, long pauseNanos, boolean retries) {
         Summary summary = numberer.summary();
+        // An error may concern only some series, and the others finish their work.
         return numberer.isFailing()
-                ? !retries || summary.error() != null
+                ? !retries || (summary.error() != null && pauseNanos > QUIET_NANOS)
                 : pauseNanos > QUIET_NANOS
                         && summary.waiting() == summary.refused() + summary.held();
     }

@@ -136,6 +136,86 @@ final class KeyedJobsIT {
         assertThat(us.codes()).containsExactly("INV-2026-2");
     }
 
+    @Test
+    void aCounterThatIsBehindStopsNoOtherSeries() throws Exception {
+        Shop eu = KeyedShops.create(servers, "moved", "");
+        Shop us = sibling(eu);
+        String[] both = {"--table-file=" + eu.file(), "--once"};
+        eu.insert("acme", "2026-03-02", 1);
+        run(us, 0, both);
+        eu.execute("UPDATE invoice SET tenant = 'bolt'");
+        us.insert("bolt", "2026-03-02", 1);
+        us.insert("cord", "2026-03-02", 2500);
+
+        assertThat(run(us, 2, both)).containsSubsequence("correct the row", "nextval attach");
+        assertThat(us.codes()).containsOnlyOnce("").contains("INV-2026-2500");
+
+        eu.execute("UPDATE invoice SET tenant = 'acme'");
+        run(us, 0, both);
+        assertThat(us.codes()).doesNotContain("");
+    }
+
+    @Test
+    void aServiceResumesASeriesOnceItsRowIsCorrected() throws Exception {
+        Shop eu = KeyedShops.create(servers, "resumed", "");
+        Shop us = sibling(eu);
+        eu.insert("acme", "2026-03-02", 1);
+        run(eu, 0, "--once");
+        eu.execute("UPDATE invoice SET tenant = 'bolt'");
+        us.insert("bolt", "2026-03-02", 1);
+        us.insert("cord", "2026-03-02", 1);
+
+        try (Copy copy = new Copy(us, "--table-file=" + eu.file())) {
+            Duration limit = Duration.ofSeconds(60);
+            await().atMost(limit).until(() -> us.codes().contains("INV-2026-1"));
+            assertThat(us.codes()).as(copy.log()).containsExactly("", "INV-2026-1");
+            eu.execute("UPDATE invoice SET tenant = 'acme'");
+            await().atMost(limit).until(() -> !us.codes().contains(""));
+        }
+    }
+
+    @Test
+    void aTableThatCannotBeComparedIsReportedAndStopsNothing() throws Exception {
+        Shop shop = KeyedShops.create(servers, "doubted", "");
+        insertNumbered(shop, 1);
+        shop.insert("bolt", "2026-03-02", 1);
+        shop.execute(
+                """
+                CREATE FUNCTION series_of(tenant text) RETURNS text LANGUAGE plpgsql AS
+                'BEGIN IF tenant = ''acme'' THEN RAISE ''archived''; END IF; RETURN tenant; END'
+                """);
+        shop.edit("series-column = tenant", "series-column = series_of(tenant)");
+
+        assertThat(run(shop, 1, "--once")).contains("could not be compared", "archived");
+        assertThat(shop.codes()).containsExactly("INV-2026-1", "INV-2026-1");
+    }
+
+    @Test
+    void theComparisonNeedsOnlyUsageOnASequenceWithoutCounters() throws Exception {
+        Shop eu = KeyedShops.create(servers, "plain", "");
+        Sql.execute(servers.cluster(), "CREATE SEQUENCE receipts WITH ACCOUNTS");
+        Sql.execute(servers.cluster(), "CREATE USER clerk PASSWORD 'a-long-secret'");
+        Sql.execute(servers.cluster(), "GRANT USAGE ON SEQUENCE receipts TO clerk");
+        Shop us = sibling(eu);
+        for (Shop each : List.of(eu, us)) {
+            each.edit("sequence = plain", "sequence = receipts");
+            each.edit("series-column = tenant", "");
+            each.edit("date-column = issued_on", "");
+        }
+        Path password = Files.writeString(servers.directory().resolve("clerk"), "a-long-secret");
+        String[] options = {
+            "--table-file=" + eu.file(), "--user=clerk", "--password-file=" + password, "--once"
+        };
+        eu.insert("acme", "2026-03-02", 1);
+        run(us, 0, options);
+        run(us, 0, options);
+
+        eu.execute("INSERT INTO invoice (code) VALUES ('2')");
+        us.insert("acme", "2026-03-02", 1);
+        assertThat(run(us, 2, options)).contains("behind the table");
+        assertThat(us.codes()).containsExactly("");
+    }
+
     /** Another database for the same sequence. */
     private static Shop sibling(Shop first) throws Exception {
         Shop other = KeyedShops.create(servers, first.name() + "_us", "");
