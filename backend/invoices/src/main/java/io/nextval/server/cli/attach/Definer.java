@@ -14,8 +14,8 @@ import java.util.Set;
 /**
  * The user as whom a trigger runs in MySQL and MariaDB. If that user lacks a privilege, the
  * application's writes fail. Only grants on whole tables count, because a trigger needs more
- * columns than the numbering. A trigger gets no role in MariaDB, and the roles of a login in MySQL.
- * One thread.
+ * columns than the numbering. A trigger gets no role in MariaDB, and only default roles in MySQL,
+ * whichever roles a session has. One thread.
  *
  * @param account as {@code user@host}
  */
@@ -25,9 +25,9 @@ record Definer(TargetTable target, MySqlDialect dialect, String account) {
     private static final String DEFAULT_ROLES =
             "SELECT CONCAT(default_role_user, '@', default_role_host) FROM mysql.default_roles WHERE CONCAT(user, '@', host) = ?";
 
-    /** With these settings, a login gets roles that are not among its default roles. */
-    private static final String FURTHER_ROLES =
-            "@@activate_all_roles_on_login OR @@mandatory_roles <> ''";
+    /** A user sees its own default roles without a privilege for the database mysql. */
+    private static final String OWN_DEFAULT_ROLES =
+            "SELECT CONCAT(role_name, '@', role_host) FROM information_schema.applicable_roles WHERE is_default = 'YES'";
 
     /** The user who defines the triggers that the command creates. */
     static Definer ofSession(TargetTable target, MySqlDialect dialect) throws SQLException {
@@ -82,33 +82,26 @@ record Definer(TargetTable target, MySqlDialect dialect, String account) {
 
     /** Returns null if the session cannot see all that a trigger gets. */
     private @Nullable Grants grants() throws SQLException {
-        Session session = target.session();
         String show = "SHOW GRANTS FOR " + quoted(account);
         try {
-            if (dialect.isMariaDb()) {
-                return new Grants(target, session.rows(show));
-            } else if (account.equals(ofSession(target, dialect).account)) {
-                return new Grants(target, session.rows("SHOW GRANTS"));
-            }
-            List<List<String>> own = session.rows(show);
-            if (session.holds(FURTHER_ROLES)) {
-                return null;
-            }
-            List<String> roles =
-                    session.rows(DEFAULT_ROLES, List.of(account)).stream()
-                            .map(row -> quoted(row.get(0)))
-                            .toList();
-            return new Grants(
-                    target,
-                    roles.isEmpty()
-                            ? own
-                            : session.rows(show + " USING " + String.join(", ", roles)));
+            List<String> roles = roles().stream().map(row -> quoted(row.get(0))).toList();
+            String using = roles.isEmpty() ? "" : " USING " + String.join(", ", roles);
+            return new Grants(target, target.session().rows(show + using));
         } catch (SQLException e) {
             if (Database.isOfServer(e)) {
                 throw e;
             }
             return e.getErrorCode() == NO_SUCH_USER ? new Grants(target, List.of()) : null;
         }
+    }
+
+    private List<List<String>> roles() throws SQLException {
+        if (dialect.isMariaDb()) {
+            return List.of();
+        }
+        return account.equals(ofSession(target, dialect).account)
+                ? target.session().rows(OWN_DEFAULT_ROLES)
+                : target.session().rows(DEFAULT_ROLES, List.of(account));
     }
 
     /** A role of MariaDB has no host. */

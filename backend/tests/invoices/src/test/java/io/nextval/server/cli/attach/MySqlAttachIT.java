@@ -68,17 +68,18 @@ final class MySqlAttachIT extends AbstractMySqlAttachIT implements AbstractDefin
         new Site(site.name(), colleague, site.cluster(), site.directory()).apply();
         assertThat(site.rows(definers)).containsExactly("by_role@localhost");
 
-        site.execute("SET DEFAULT ROLE NONE TO by_role@localhost");
+        site.execute(
+                "CREATE ROLE guests",
+                "GRANT guests TO by_role@localhost",
+                "SET DEFAULT ROLE guests TO by_role@localhost");
         site.execute("SET GLOBAL activate_all_roles_on_login = 1");
         try {
-            site.insertDue();
-            site.apply();
-            assertThat(site.rows(definers)).containsExactly("by_role@localhost");
+            assertThatThrownBy(site::insertDue).hasMessageContaining("denied");
+            assertThat(user.run(1, "attach", user.invoice())).contains("who lacks SELECT");
         } finally {
             site.execute("SET GLOBAL activate_all_roles_on_login = 0");
         }
 
-        assertThatThrownBy(site::insertDue).hasMessageContaining("denied");
         site.apply();
         site.insertDue();
     }
