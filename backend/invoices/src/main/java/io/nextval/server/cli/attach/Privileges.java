@@ -31,11 +31,15 @@ final class Privileges {
             CASE WHEN has_schema_privilege(relnamespace, 'CREATE') THEN 'CREATE' END, \
             CASE WHEN has_table_privilege(oid, 'TRIGGER') THEN 'TRIGGER' END, \
             CASE WHEN has_any_column_privilege(oid, 'UPDATE') THEN 'UPDATE' END]) FROM pg_class WHERE oid = to_regclass(%s)""";
+
+    /** A group writes by itself only if a login must SET ROLE to use it. */
     private static final String WRITERS_WITHOUT_SELECT =
             """
-            SELECT quote_ident(rolname) FROM pg_roles r, pg_class c WHERE c.oid = to_regclass(%s) AND rolcanlogin \
+            SELECT quote_ident(rolname) FROM pg_roles r, pg_class c WHERE c.oid = to_regclass(%s) \
+            AND (r.rolcanlogin OR EXISTS (SELECT 1 FROM pg_roles l WHERE l.rolcanlogin AND pg_has_role(l.oid, r.oid, 'MEMBER') AND NOT pg_has_role(l.oid, r.oid, 'USAGE'))) \
             AND has_any_column_privilege(r.oid, to_regclass(%s), 'INSERT, UPDATE') AND NOT (has_any_column_privilege(r.oid, c.oid, 'SELECT') \
             AND has_schema_privilege(r.oid, relnamespace, 'USAGE')) ORDER BY 1""";
+
     private static final Pattern READ_TABLE =
             Pattern.compile(
                     "(?i)(?<!DISTINCT )\\b(?:FROM|JOIN)\\s++(%1$s(?:\\.%1$s)?)"

@@ -374,13 +374,15 @@ final class PostgresHarmIT extends AttachFixture {
         site.execute(
                 "CREATE TABLE customer AS SELECT text 'acme' AS name",
                 "CREATE ROLE writers; GRANT ALL ON invoice TO writers",
-                "CREATE USER cashier IN ROLE writers");
+                "CREATE USER cashier IN ROLE writers",
+                "CREATE ROLE web; GRANT ALL ON invoice TO web",
+                "CREATE USER gateway NOINHERIT IN ROLE web");
         String where = "--where=tenant IN (SELECT name FROM customer)";
         assertThat(site.run(1, "attach", site.invoice(YEARLY, where, "--apply")))
-                .contains("the guard reads customer", "the writes of cashier would fail");
+                .contains("the guard reads customer", "the writes of cashier, web would fail");
         assertUnchanged(site);
 
-        site.execute("CREATE ROLE readers ROLE cashier; GRANT SELECT ON customer TO readers");
+        site.execute("CREATE ROLE readers ROLE cashier, web; GRANT SELECT ON customer TO readers");
         site.apply(YEARLY, where);
         as("cashier", site).insertDue();
     }
