@@ -47,7 +47,7 @@ public final class MissedSwitch {
             return null;
         }
         return new SQLException(
-                "the table was numbered without a key column (%s has the key %s), so a row may have drawn a number already. Run nextval attach --apply --switch; see docs/reference/attach.md#add-the-key-to-a-numbered-table"
+                "the table was numbered without a key column (%s has the key %s), so a row may have drawn a number already. Run nextval attach --apply --switch. In MySQL and MariaDB, also grant this user TRIGGER on the table, so that it sees the guard; see docs/reference/attach.md#add-the-key-to-a-numbered-table"
                         .formatted(evidence.value(), evidence.account().key()),
                 "55000");
     }
