@@ -29,10 +29,10 @@ class DocumentedErrorsTest {
     private static final Pattern LITERAL = Pattern.compile("\"((?=[A-Z]*\\d)[0-9A-Z]{5})\"");
 
     /**
-     * Literals that only look like a SQLSTATE: the default of {@code retryTimeout}, and a field of
+     * Literals that are no SQLSTATE of Nextval: MySQL's error for a duplicate, the default of {@code retryTimeout}, and a field of
      * a FORMAT.
      */
-    private static final Set<String> OTHER_LITERALS = Set.of("60000", "MOD97");
+    private static final Set<String> OTHER_LITERALS = Set.of("23000", "60000", "MOD97");
 
     @Test
     void hasOneRowForEachSqlStateAndNoOtherRow() throws Exception {
@@ -62,14 +62,13 @@ class DocumentedErrorsTest {
     /** The driver does not depend on {@link SqlState}, so its codes are read from its sources. */
     private static Set<String> driverStates() throws IOException {
         Set<String> states = new TreeSet<>();
-        try (Stream<Path> files =
-                Stream.concat(
-                        Files.walk(ROOT.resolve("jdbc-driver/src/main")),
-                        Files.walk(ROOT.resolve("jdbc-driver/protocol/src/main")))) {
-            for (Path source : files.filter(file -> file.toString().endsWith(".java")).toList()) {
-                LITERAL.matcher(Files.readString(source))
-                        .results()
-                        .forEach(literal -> states.add(literal.group(1)));
+        for (String module : List.of("jdbc-driver", "jdbc-driver/protocol")) {
+            try (Stream<Path> files = Files.walk(ROOT.resolve(module).resolve("src/main"))) {
+                for (Path source : files.filter(file -> file.toString().endsWith(".java")).toList()) {
+                    LITERAL.matcher(Files.readString(source))
+                            .results()
+                            .forEach(literal -> states.add(literal.group(1)));
+                }
             }
         }
         states.removeAll(OTHER_LITERALS);

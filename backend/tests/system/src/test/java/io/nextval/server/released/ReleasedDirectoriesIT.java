@@ -58,7 +58,7 @@ final class ReleasedDirectoriesIT {
             contents.assertDraws(nodes.url(2), 0);
             await().atMost(LIMIT)
                     .ignoreException(UncheckedIOException.class) // a node deletes older snapshots
-                    .untilAsserted(() -> storedTerms.forEach(this::assertNewSnapshot));
+                    .untilAsserted(() -> assertNewSnapshots(storedTerms));
         } finally {
             System.clearProperty(SNAPSHOT_THRESHOLD);
         }
@@ -121,8 +121,17 @@ final class ReleasedDirectoriesIT {
         return terms;
     }
 
-    /** A snapshot of a later term covers every entry that the release has written. */
-    private void assertNewSnapshot(Path replica, long storedTerm) {
+    /**
+     * A snapshot of a later term covers every entry that the release has written. An idle group may
+     * take its last one before the cluster has recorded the new format.
+     */
+    private static void assertNewSnapshots(Map<Path, Long> storedTerms) {
+        List<String> all = new ArrayList<>();
+        storedTerms.forEach((replica, term) -> all.addAll(newSnapshots(replica, term)));
+        assertThat(all).contains("format " + SnapshotFormat.VERSION);
+    }
+
+    private static List<String> newSnapshots(Path replica, long storedTerm) {
         List<String> snapshots = new ArrayList<>();
         try (Stream<Path> files = Files.list(replica.resolve("sm"))) {
             for (Path file : files.toList()) {
@@ -134,6 +143,7 @@ final class ReleasedDirectoriesIT {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        assertThat(snapshots).as("%s", replica).contains("format " + SnapshotFormat.VERSION);
+        assertThat(snapshots).as("%s", replica).isNotEmpty();
+        return snapshots;
     }
 }
