@@ -1,6 +1,5 @@
 package io.nextval.numbering.ledger;
 
-
 import org.jspecify.annotations.Nullable;
 
 import java.time.LocalDate;

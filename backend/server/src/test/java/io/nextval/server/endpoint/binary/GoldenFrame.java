@@ -13,7 +13,8 @@ import java.util.List;
 /** One frame of the driver's frames.golden: its name, its fields as text, its bytes in hex. */
 record GoldenFrame(String name, String text, String hex) {
     private static final Path FILE =
-            SourceTree.ROOT.resolve("jdbc-driver/protocol/src/test/resources/io/nextval/wire/frames.golden");
+            SourceTree.ROOT.resolve(
+                    "jdbc-driver/protocol/src/test/resources/io/nextval/wire/frames.golden");
     private static final int TYPE_AT = 4;
 
     /** The frames that clients send. */

@@ -29,8 +29,8 @@ class DocumentedErrorsTest {
     private static final Pattern LITERAL = Pattern.compile("\"((?=[A-Z]*\\d)[0-9A-Z]{5})\"");
 
     /**
-     * Literals that are no SQLSTATE of Nextval: MySQL's error for a duplicate, the default of {@code retryTimeout}, and a field of
-     * a FORMAT.
+     * Literals that are no SQLSTATE of Nextval: MySQL's error for a duplicate, the default of
+     * {@code retryTimeout}, and a field of a FORMAT.
      */
     private static final Set<String> OTHER_LITERALS = Set.of("23000", "60000", "MOD97");
 
@@ -64,7 +64,8 @@ class DocumentedErrorsTest {
         Set<String> states = new TreeSet<>();
         for (String module : List.of("jdbc-driver", "jdbc-driver/protocol")) {
             try (Stream<Path> files = Files.walk(ROOT.resolve(module).resolve("src/main"))) {
-                for (Path source : files.filter(file -> file.toString().endsWith(".java")).toList()) {
+                for (Path source :
+                        files.filter(file -> file.toString().endsWith(".java")).toList()) {
                     LITERAL.matcher(Files.readString(source))
                             .results()
                             .forEach(literal -> states.add(literal.group(1)));

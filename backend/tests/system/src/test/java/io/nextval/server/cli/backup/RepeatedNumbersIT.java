@@ -105,7 +105,7 @@ final class RepeatedNumbersIT {
     @Test
     void restoreAndReconcileFollowTheSameRule() throws Exception {
         String rows = "code,key,total~R26-1,k,250~R26-1,k,999";
-        String dump = "--from=" + directory.resolve("dump.sql");
+        String dump = "--dump=" + directory.resolve("dump.sql");
 
         assertThat(refusal(run(rows, "reconcile"))).contains(OPTION);
         run(rows, "reconcile", OPTION).done();
