@@ -22,7 +22,7 @@ public final class UnreadableTextException extends IOException {
                 name
                         + " has a NUL character, so it is not plain text. If it is UTF-16 without a"
                         + " byte-order mark, or UTF-32, save it as UTF-8. If it is a zip file or"
-                        + " compressed, extract or rename it; only a file whose name ends in .gz is"
+                        + " compressed, extract it; only a file whose name ends in .gz is"
                         + " decompressed."
                         + advice);
     }
