@@ -3,10 +3,16 @@ package io.nextval.server.cluster.bootstrap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.nextval.server.cluster.NodeGroups;
+import io.nextval.server.cluster.health.Heartbeat;
+import io.nextval.server.cluster.health.HeartbeatCodec;
+import io.nextval.server.cluster.peers.PeerStatusExchange;
 import io.nextval.server.command.AssignSlotsCommand;
+import io.nextval.server.command.ClusterVersion;
 import io.nextval.server.command.value.NodeRecord;
 import io.nextval.server.config.Auth;
 import io.nextval.server.config.HostPort;
+import io.nextval.server.config.NodeConfig;
 import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.consensus.raft.RaftNode;
 import io.nextval.server.consensus.transport.PeerPort;
@@ -29,10 +35,14 @@ import java.util.function.UnaryOperator;
 @Timeout(60)
 class ControlRequestHandlerTest {
     @TempDir Path directory;
+    @TempDir Path other;
 
     @Test
     void admitsANodeOnlyAfterTheNewClusterHasItsSlots() throws Exception {
-        try (PeerPort port = PeerPort.bind(HostPort.parse("127.0.0.1:0"));
+        HostPort any = HostPort.parse("127.0.0.1:0");
+        NodeConfig config = new NodeConfig("n2", other, any, null, any, any, Map.of());
+        try (NodeGroups joining = new NodeGroups(config, ServerTls.OFF, failure -> {});
+                PeerPort port = PeerPort.bind(any);
                 RaftNode n1 =
                         new RaftNode(
                                 "n1",
@@ -57,9 +67,14 @@ class ControlRequestHandlerTest {
                             UnaryOperator.identity(),
                             ServerTls.OFF,
                             Auth.TRUST);
+            // The handler asks the joining node for its version.
+            String heartbeat = HeartbeatCodec.encode(Heartbeat.starting(ClusterVersion.V0_5, 0), 1);
+            joining.join(any.withPort(1), any.withPort(2), () -> false)
+                    .others()
+                    .answerWith(PeerStatusExchange.HEARTBEAT, () -> "n2 " + heartbeat);
+            String address = joining.raftAddress().toString();
             NodeRecord n2 =
-                    new NodeRecord(
-                            "n2", UUID.randomUUID(), "127.0.0.1:1", "127.0.0.1", 2, "127.0.0.1:3");
+                    new NodeRecord("n2", UUID.randomUUID(), address, "127.0.0.1", 2, "127.0.0.1:3");
             String request = ControlRequestHandler.admit(n2, "");
 
             assertThat(handler.apply(request)).startsWith(ControlRequestHandler.LATER);
