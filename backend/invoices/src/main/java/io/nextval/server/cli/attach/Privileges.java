@@ -32,11 +32,12 @@ final class Privileges {
             CASE WHEN has_table_privilege(oid, 'TRIGGER') THEN 'TRIGGER' END, \
             CASE WHEN has_any_column_privilege(oid, 'UPDATE') THEN 'UPDATE' END]) FROM pg_class WHERE oid = to_regclass(%s)""";
 
-    /** A group writes by itself only if a login must SET ROLE to use it. */
+    /** Checks the logins, and each role that a login can assume but does not inherit. */
     private static final String WRITERS_WITHOUT_SELECT =
             """
             SELECT quote_ident(rolname) FROM pg_roles r, pg_class c WHERE c.oid = to_regclass(%s) \
-            AND (r.rolcanlogin OR EXISTS (SELECT 1 FROM pg_roles l WHERE l.rolcanlogin AND pg_has_role(l.oid, r.oid, 'MEMBER') AND NOT pg_has_role(l.oid, r.oid, 'USAGE'))) \
+            AND (r.rolcanlogin OR EXISTS (SELECT 1 FROM pg_roles l WHERE l.rolcanlogin AND NOT pg_has_role(l.oid, r.oid, 'USAGE') \
+            AND pg_has_role(l.oid, r.oid, CASE WHEN current_setting('server_version_num')::int >= 160000 THEN 'SET' ELSE 'MEMBER' END))) \
             AND has_any_column_privilege(r.oid, to_regclass(%s), 'INSERT, UPDATE') AND NOT (has_any_column_privilege(r.oid, c.oid, 'SELECT') \
             AND has_schema_privilege(r.oid, relnamespace, 'USAGE')) ORDER BY 1""";
 
@@ -159,7 +160,7 @@ final class Privileges {
             List<String> roles = session.rows(sql).stream().map(row -> row.get(0)).toList();
             if (!roles.isEmpty()) {
                 findings.harms.add(
-                        "the guard reads %s as the user who writes, so the writes of %s would fail. Grant them SELECT on that table, and USAGE on its schema"
+                        "the guard reads %s as the user who writes, so the writes of %s would fail. Grant SELECT on that table and USAGE on its schema to them, and to each role that they assume with SET ROLE"
                                 .formatted(table, String.join(", ", roles)));
             }
         }
