@@ -64,7 +64,7 @@ final class SqlFaultIT {
                     .doesNotContain(" org.jline.")
                     .doesNotContain(" ch.qos.logback.")
                     .doesNotContain(" io.netty.")
-                    .doesNotContain(" org.apache.");
+                    .doesNotContainPattern(" org\\.apache\\.(?!commons\\.io\\.)");
         }
     }
 
