@@ -343,11 +343,18 @@ public final class SqlTable implements DocumentTable {
         List<Object> ids = tenant == null ? List.of() : List.of(row.id());
         // MySQL and MariaDB may hide the guard. A switch leaves the numbered rows without keys.
         boolean mayHideGuard = database.product().matches("MySQL|MariaDB");
-        return database
-                .statement(false, connection -> queries.select(connection, sql, ids, 0))
-                .stream()
-                .filter(each -> !mayHideGuard || each.key() != null)
-                .toList();
+        try {
+            return database
+                    .statement(false, connection -> queries.select(connection, sql, ids, 0))
+                    .stream()
+                    .filter(each -> !mayHideGuard || each.key() != null)
+                    .toList();
+        } catch (SQLException e) {
+            if (Database.isOfServer(e)) {
+                throw e;
+            }
+            return List.of(); // an old row that cannot be read is no evidence
+        }
     }
 
     /** A condition whose parameter is the id of the other row. */

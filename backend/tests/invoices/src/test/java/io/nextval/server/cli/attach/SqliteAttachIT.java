@@ -231,14 +231,14 @@ final class SqliteAttachIT extends AbstractGuardIT {
 
     @Test
     void aSwitchNeedsTheSequenceThatHasNumberedTheTable() throws Exception {
-        Site site = site("mistyped");
+        Site site = site("misnamed");
         site.execute(INSERT + "(1, 'a', 'paid', '2026-01-02', 'INV-2026-1')");
         String[] options = site.invoice(YEARLY, "--apply", "--switch");
-        assertThat(site.run(2, "attach", options)).contains("mistyped.invoices does not exist");
+        assertThat(site.run(2, "attach", options)).contains("misnamed.invoices does not exist");
         assertUnchanged(site);
 
-        Sql.execute(site.cluster(), "CREATE SCHEMA mistyped");
-        Sql.execute(site.cluster(), "CREATE SEQUENCE mistyped.invoices" + OF_EARLIER_RELEASE);
+        Sql.execute(site.cluster(), "CREATE SCHEMA misnamed");
+        Sql.execute(site.cluster(), "CREATE SEQUENCE misnamed.invoices" + OF_EARLIER_RELEASE);
         assertThat(site.run(2, "attach", site.invoice("--apply", "--switch")))
                 .contains("has issued none of its numbers");
 
