@@ -288,6 +288,12 @@ public final class Backlog {
         return byId.containsKey(id) && ++rowOf(id).lockedTurns <= BRIEF_LOCK_TURNS;
     }
 
+    /** Why the row has no number; null if no cause is known. */
+    synchronized @Nullable String causeOf(Object id) {
+        Cause cause = causes.get(id);
+        return cause == null ? null : cause.message;
+    }
+
     synchronized boolean isTroubled(Object id) {
         return causes.containsKey(id);
     }

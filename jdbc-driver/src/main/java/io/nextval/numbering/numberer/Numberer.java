@@ -177,6 +177,19 @@ public final class Numberer {
         return !parts.outages.isEmpty();
     }
 
+    /** Whether the last look at the table's sequences has found any open number. */
+    public boolean hasSeenOpenNumbers() {
+        return openNumbers.hasSeenAny();
+    }
+
+    /** What currently fails for this row, or else for the whole table; null if nothing does. */
+    public @Nullable String problemOf(Object id) {
+        String own = parts.backlog.causeOf(id);
+        return own != null
+                ? own
+                : parts.outages.summary().problems().stream().findFirst().orElse(null);
+    }
+
     /** Signals that these rows may be due. Never blocks. */
     public void committed(List<Object> ids) {
         ids.forEach(parts.backlog::committed);

@@ -26,6 +26,7 @@ final class OpenNumbers {
     private final DocumentTable table;
     private final KeyColumn keys;
     private volatile Map<NumberRef, String> missing = Map.of();
+    private volatile boolean hasSeenAny;
 
     OpenNumbers(Numberer.Parts parts, KeyColumn keys) {
         this.parts = parts;
@@ -36,6 +37,11 @@ final class OpenNumbers {
     /** A message for each open number of the table that its row will not get. Thread-safe. */
     Collection<String> missing() {
         return missing.values();
+    }
+
+    /** Whether the last search has listed any open number, of whichever table. Thread-safe. */
+    boolean hasSeenAny() {
+        return hasSeenAny;
     }
 
     /** Whether a number was drawn longer ago than a numbering takes. */
@@ -53,11 +59,16 @@ final class OpenNumbers {
                 parts.ledger()
                         .open(
                                 sequence,
-                                page ->
-                                        keys.compare(
-                                                sequence,
-                                                page.stream().filter(wanted).toList(),
-                                                findings));
+                                page -> {
+                                    if (!page.isEmpty()) {
+                                        findings.hasAny = true;
+                                        hasSeenAny = true; // the comparison may hang
+                                    }
+                                    keys.compare(
+                                            sequence,
+                                            page.stream().filter(wanted).toList(),
+                                            findings);
+                                });
             } catch (SQLException e) {
                 failure = e; // the other tenants' sequences may work
             }
@@ -69,6 +80,7 @@ final class OpenNumbers {
                     }
                 });
         missing = findings.messages;
+        hasSeenAny = findings.hasAny;
         if (failure != null) {
             throw failure;
         }
@@ -78,6 +90,7 @@ final class OpenNumbers {
     final class Findings {
         private final BiConsumer<Account, Document> stored;
         private final Map<NumberRef, String> messages = new LinkedHashMap<>();
+        private boolean hasAny;
 
         private Findings(BiConsumer<Account, Document> stored) {
             this.stored = stored;
