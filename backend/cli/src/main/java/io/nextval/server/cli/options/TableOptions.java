@@ -55,6 +55,12 @@ public final class TableOptions {
     private @Nullable String database;
 
     @Option(
+            names = "--event-log",
+            description =
+                    "The rows of --table are events: they keep their order, and the oldest may be deleted. See docs/develop/event-log.md.")
+    private boolean isEventLog;
+
+    @Option(
             names = "--id-column",
             paramLabel = "COLUMN",
             description = "Unique column of --table: an integer, a text or a UUID. Default: id.")
@@ -187,9 +193,20 @@ public final class TableOptions {
             } else if (!places.add(place(next))) {
                 throw DatabaseOptions.usage(next + " is described twice; leave out one of them");
             }
+            tables.forEach(earlier -> requireSameKind(earlier, next));
             tables.add(next);
         }
         return tables;
+    }
+
+    private static void requireSameKind(InvoiceTable one, InvoiceTable other) {
+        if (one.sequence().equals(other.sequence()) && one.isEventLog() != other.isEventLog()) {
+            throw DatabaseOptions.usage(
+                    "%s is an event log, but %s has the same sequence and is none; set event-log for all tables of a sequence, or for none"
+                            .formatted(
+                                    one.isEventLog() ? one : other,
+                                    one.isEventLog() ? other : one));
+        }
     }
 
     /** The user can select the schema, and conditions can share a table out among sequences. */
@@ -240,6 +257,7 @@ public final class TableOptions {
         Map<TableKey, String> values = new EnumMap<>(TableKey.class);
         put(values, TableKey.DATABASE, database);
         put(values, TableKey.DATABASE_NAME, databaseName);
+        put(values, TableKey.EVENT_LOG, isEventLog ? "true" : null);
         put(values, TableKey.ID_COLUMN, id);
         put(values, TableKey.DEFAULT_TODAY, defaultToday ? "true" : null);
         if (table != null || !sharesPlaceholder) {

@@ -54,6 +54,7 @@ final class TableFileText {
                         case DATABASE_NAME -> table.databaseName();
                         case SEQUENCE -> table.sequence().toSql();
                         case TABLE -> columns.table();
+                        case EVENT_LOG -> table.isEventLog() ? "true" : null;
                         case ID_COLUMN -> unless("id", columns.id());
                         case KEY_COLUMN -> columns.key();
                         case NUMBER_COLUMN -> columns.number();

@@ -24,13 +24,16 @@ import java.util.Set;
  * @param columns the table, its columns, the condition for a final row and the order, as SQL
  * @param databaseName the database's name in inferred keys; null if the user has set none
  * @param strictGuard whether a new guard is strict; null if the description does not say
+ * @param isEventLog whether the rows are events, which have no date, series or condition for a
+ *     final row, and of which the oldest may be deleted
  */
 public record InvoiceTable(
         SourceDatabase database,
         QualifiedName sequence,
         JdbcColumns columns,
         @Nullable String databaseName,
-        @Nullable Boolean strictGuard) {
+        @Nullable Boolean strictGuard,
+        boolean isEventLog) {
 
     /** The SQLSTATEs of PostgreSQL and of ODBC, which MySQL and H2 use. */
     private static final Set<String> UNDEFINED_COLUMN = Set.of("42703", "42S22");
@@ -64,7 +67,8 @@ public record InvoiceTable(
                         c.orderBy(),
                         c.touch()),
                 databaseName,
-                strictGuard);
+                strictGuard,
+                isEventLog);
     }
 
     /** Returns the sequence's name in the form of the driver's numbering. */

@@ -10,6 +10,7 @@ public enum TableKey {
     DATABASE_NAME,
     SEQUENCE,
     TABLE,
+    EVENT_LOG,
     ID_COLUMN,
     KEY_COLUMN,
     NUMBER_COLUMN,

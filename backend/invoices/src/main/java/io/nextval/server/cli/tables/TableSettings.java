@@ -120,7 +120,12 @@ public record TableSettings(Map<TableKey, String> values, @Nullable Path file) {
                         optional(TableKey.TOUCH_COLUMN));
         QualifiedName sequence = sequence(schema);
         return new InvoiceTable(
-                database(login), sequence, columns, databaseName, flag(TableKey.STRICT_GUARD));
+                database(login),
+                sequence,
+                columns,
+                databaseName,
+                flag(TableKey.STRICT_GUARD),
+                isEventLog());
     }
 
     /**
@@ -148,6 +153,28 @@ public record TableSettings(Map<TableKey, String> values, @Nullable Path file) {
             throw usage(name(TableKey.DEFAULT_TODAY) + " requires " + name(TableKey.DATE_COLUMN));
         }
         return isSet;
+    }
+
+    /** Each refused key would let an event get a lower number than an earlier one. */
+    private boolean isEventLog() {
+        boolean isSet = requireNonNullElse(flag(TableKey.EVENT_LOG), false);
+        if (isSet) {
+            refuseInEventLog(TableKey.SERIES_COLUMN, "a log has one counter for all its events");
+            refuseInEventLog(
+                    TableKey.DATE_COLUMN,
+                    "events are numbered in the order of their inserts, not of their dates");
+            refuseInEventLog(
+                    TableKey.WHEN, "later events would overtake one that waits for the condition");
+        }
+        return isSet;
+    }
+
+    private void refuseInEventLog(TableKey key, String reason) {
+        if (optional(key) != null) {
+            throw usage(
+                    "%s excludes %s, because %s; leave out one of them"
+                            .formatted(name(TableKey.EVENT_LOG), name(key), reason));
+        }
     }
 
     private @Nullable Boolean flag(TableKey key) {

@@ -51,6 +51,7 @@ final class TableFileTest {
                     when = status <> 'draft' AND kind = '#1'
                     order-by = created_at, uid
                     strict-guard = false
+                    event-log = false
                     """;
 
     /** Puts the path of the password file in the place of the password. */
@@ -84,7 +85,18 @@ final class TableFileTest {
                                         "created_at, uid",
                                         "updated_at"),
                                 "shop-2",
+                                false,
                                 false));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"series-column, tenant", "date-column, created_at", "when, is_ready"})
+    void refusesWhatWouldReorderAnEventLog(String key, String value) {
+        String log = SHORTEST + "event-log = true\n";
+        assertThat(table(log).isEventLog()).isTrue();
+        assertThatThrownBy(() -> table(log + key + " = " + value))
+                .isInstanceOf(StartupException.class)
+                .hasMessageStartingWith("t: event-log excludes " + key + ", because");
     }
 
     @Test
