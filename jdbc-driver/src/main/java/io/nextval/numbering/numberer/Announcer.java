@@ -2,7 +2,6 @@ package io.nextval.numbering.numberer;
 
 import static java.util.Objects.requireNonNull;
 
-import io.nextval.numbering.Document;
 import io.nextval.numbering.Log;
 import io.nextval.numbering.NumberRef;
 import io.nextval.numbering.Scheduler;
@@ -30,6 +29,8 @@ import java.util.concurrent.TimeUnit;
  * <p>The instance that has stored a number announces it. In case it has died, every instance also
  * searches for open numbers. Two may then work through the same documents. Only one of them can
  * settle a number, so the other notices, and leaves the rest to the first.
+ *
+ * <p>Readers are woken only after the settling has returned, so that they find the numbers settled.
  */
 final class Announcer {
     private static final long GATHER_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
@@ -43,9 +44,13 @@ final class Announcer {
     private final @Nullable ListenerCalls calls;
     private final Scheduler.Task settling;
     private final Scheduler.Task searching;
+
+    /** Null if the table has no readers. A database that hangs in it delays no settling. */
+    private final Scheduler.@Nullable Task waking;
+
     private final String settleAction;
     private final String searchAction;
-    private volatile long gatherNanos = GATHER_NANOS;
+    private volatile long gatherNanos;
 
     /** Announced, and not yet settled. Guarded by this. */
     private final Map<NumberRef, Reason> announced = new LinkedHashMap<>();
@@ -77,6 +82,11 @@ final class Announcer {
                 listener == null
                         ? null
                         : new ListenerCalls(tableName, listener, this::settleSoon, log, scheduler);
+        this.waking =
+                listener instanceof BatchListener batches && batches.hasReaders()
+                        ? scheduler.task(() -> wake(batches, tableName, log))
+                        : null;
+        this.gatherNanos = waking == null ? GATHER_NANOS : 0;
         this.settleAction = "settle the numbers of " + tableName;
         this.searchAction = "look for the rows of the open numbers of " + tableName;
     }
@@ -111,27 +121,60 @@ final class Announcer {
                 null);
     }
 
-    /** Takes a row whose number this instance has committed. */
-    void stored(Document row, NumberRef number, boolean isSettled) {
-        add(new Item(row, number, isSettled ? Reason.RESTORED : Reason.STORED));
+    /** Takes the numbers that one pass has committed. */
+    void stored(List<Draw> draws) {
+        add(draws.stream().map(Announcer::item).toList());
     }
 
-    private void add(Item item) {
+    private static Item item(Draw draw) {
+        Reason reason = draw.source() == Draw.Source.RESTORED ? Reason.RESTORED : Reason.STORED;
+        return new Item(draw.change().after(), draw.number(), reason);
+    }
+
+    private void add(List<Item> items) {
         if (calls == null) {
-            settleSoon(item);
+            settleSoon(items);
         } else {
-            calls.add(item);
+            calls.add(items);
         }
     }
 
-    private void settleSoon(Item item) {
+    private void settleSoon(List<Item> items) {
+        boolean hasAdded = false;
+        boolean hasRestored = false;
         synchronized (this) {
-            if (item.reason() == Reason.RESTORED || announced.size() >= Backlog.SIZE_MAX) {
-                return;
+            for (Item item : items) {
+                if (item.reason() == Reason.RESTORED) {
+                    hasRestored = true;
+                } else if (announced.size() < Backlog.SIZE_MAX) {
+                    announced.putIfAbsent(item.number(), item.reason());
+                    hasAdded = true;
+                }
             }
-            announced.putIfAbsent(item.number(), item.reason());
         }
-        settling.runWithin(gatherNanos);
+        if (hasAdded) {
+            settling.runWithin(gatherNanos);
+        }
+        if (hasRestored) {
+            wakeReaders();
+        }
+    }
+
+    private void wakeReaders() {
+        if (waking != null) {
+            waking.runWithin(0);
+        }
+    }
+
+    private static long wake(BatchListener listener, String tableName, Log log) {
+        String action = "wake the readers of " + tableName;
+        try {
+            listener.wakeReaders();
+            log.succeeded(action);
+        } catch (SQLException | RuntimeException e) {
+            log.failed(action, e);
+        }
+        return Scheduler.NEVER;
     }
 
     private long settle() {
@@ -150,18 +193,24 @@ final class Announcer {
         List<NumberRef> numbers;
         synchronized (this) {
             numbers =
-                    announced.keySet().stream()
-                            .filter(number -> announced.get(number) == reason)
+                    announced.entrySet().stream()
+                            .filter(each -> each.getValue() == reason)
+                            .map(Map.Entry::getKey)
                             .toList();
         }
-        long settled = numbers.isEmpty() ? 0 : ledger.settle(numbers);
+        if (numbers.isEmpty()) {
+            return;
+        }
+        long settled = ledger.settle(numbers);
+        wakeReaders();
         synchronized (this) {
             numbers.forEach(announced::remove);
             if (settledMeanwhile != null) {
                 settledMeanwhile.addAll(numbers);
             }
         }
-        if (settled < numbers.size() && calls != null) {
+        // Readers would wait for the search that finds a dropped number.
+        if (settled < numbers.size() && calls != null && waking == null) {
             calls.drop(reason);
             if (reason == Reason.STORED) {
                 searching.runWithin(Draw.YOUNG_NANOS); // the other may not know of them all
@@ -193,7 +242,7 @@ final class Announcer {
                                 failed.remove(number);
                                 Item item = new Item(row, number, Reason.FOUND);
                                 if (!isUnderWay(item) && !settled.contains(number)) {
-                                    add(item);
+                                    add(List.of(item));
                                 }
                             });
             if (calls != null) {

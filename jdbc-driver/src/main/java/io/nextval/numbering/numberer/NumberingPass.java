@@ -251,6 +251,7 @@ final class NumberingPass {
             }
             return;
         }
+        parts.announcer().stored(draws.stream().filter(draw -> draw.isIn(stored)).toList());
         for (Draw draw : draws) {
             if (draw.isIn(stored)) {
                 stored(draw);
@@ -262,11 +263,9 @@ final class NumberingPass {
 
     private void stored(Draw draw) {
         Document row = draw.change().after();
-        boolean isRestored = draw.source() == Draw.Source.RESTORED;
-        if (isRestored) {
+        if (draw.source() == Draw.Source.RESTORED) {
             rows.warn(row.id(), "had lost its number " + draw.value() + ", and has it again");
         }
-        parts.announcer().stored(row, draw.number(), isRestored);
         backlog.numbered(row, start);
     }
 

@@ -1,6 +1,8 @@
 package io.nextval.server.cli.number;
 
 import io.nextval.numbering.Document;
+import io.nextval.numbering.DocumentTable;
+import io.nextval.numbering.SqlStates;
 import io.nextval.server.cli.tables.InvoiceTable;
 import io.nextval.server.endpoint.http.Json;
 
@@ -9,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Objects;
 
 /**
@@ -23,6 +26,12 @@ record Channels(DatabasePool pool, String table, boolean hasTrigger) {
 
     /** The application receives a JSON object here for each numbered document. */
     static final String NUMBERED = "nextval_numbered";
+
+    /** The readers of an event log receive {@code SCHEMA.TABLE} here after each settling. */
+    static final String SETTLED = "nextval_settled";
+
+    private static final String NOTIFY =
+            "SELECT count(pg_notify(?, payload)) FROM unnest(CAST(? AS text[])) AS payload";
 
     private static final String LOOKUP =
             """
@@ -53,24 +62,42 @@ record Channels(DatabasePool pool, String table, boolean hasTrigger) {
         return payload.startsWith(table + ':') ? payload.substring(table.length() + 1) : null;
     }
 
-    /** Returns once PostgreSQL has queued the notification for all sessions that listen. */
-    void announce(Document document) throws SQLException {
-        String payload =
-                Json.DEFAULT.object(
-                        json -> {
-                            json.writeStringField("table", table);
-                            json.writeStringField("id", document.id().toString());
-                            json.writeStringField("number", document.number());
-                            json.writeStringField("series", document.series());
-                            json.writeStringField("date", Objects.toString(document.date(), null));
-                        });
+    /**
+     * Returns once PostgreSQL has queued a notification about each document for all sessions that
+     * listen.
+     *
+     * @throws DocumentTable.RowRefusal if it refuses a payload, such as one that is too long
+     */
+    void announce(List<Document> documents) throws SQLException {
+        try {
+            send(NUMBERED, documents.stream().map(this::payload).toArray(String[]::new));
+        } catch (SQLException e) {
+            throw SqlStates.of(e).startsWith("22") ? new DocumentTable.RowRefusal(e) : e;
+        }
+    }
+
+    void wakeReaders() throws SQLException {
+        send(SETTLED, table);
+    }
+
+    private String payload(Document document) {
+        return Json.DEFAULT.object(
+                json -> {
+                    json.writeStringField("table", table);
+                    json.writeStringField("id", document.id().toString());
+                    json.writeStringField("number", document.number());
+                    json.writeStringField("series", document.series());
+                    json.writeStringField("date", Objects.toString(document.date(), null));
+                });
+    }
+
+    private void send(String channel, String... payloads) throws SQLException {
         boolean unused =
                 pool.lend(
                         connection -> {
-                            try (PreparedStatement notify =
-                                    connection.prepareStatement("SELECT pg_notify(?, ?)")) {
-                                notify.setString(1, NUMBERED);
-                                notify.setString(2, payload);
+                            try (PreparedStatement notify = connection.prepareStatement(NOTIFY)) {
+                                notify.setString(1, channel);
+                                notify.setArray(2, connection.createArrayOf("text", payloads));
                                 return notify.execute();
                             }
                         });

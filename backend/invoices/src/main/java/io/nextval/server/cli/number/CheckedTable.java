@@ -1,6 +1,5 @@
 package io.nextval.server.cli.number;
 
-import io.nextval.numbering.Document;
 import io.nextval.numbering.SequenceName;
 import io.nextval.numbering.SqlStates;
 import io.nextval.numbering.ledger.Ledger;
@@ -99,12 +98,5 @@ record CheckedTable(SqlTable rows, @Nullable Channels channels) {
                         "cannot number %s: %s; correct the table or its description"
                                 .formatted(table, table.database().words(e)),
                         e);
-    }
-
-    /** Tells the application of a numbered document, if the database has a way to do that. */
-    void announce(Document document) throws SQLException {
-        if (channels != null) {
-            channels.announce(document);
-        }
     }
 }

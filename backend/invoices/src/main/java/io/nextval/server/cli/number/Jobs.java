@@ -138,10 +138,7 @@ public record Jobs(Resources resources, Duration patience, Streams streams) {
         Numberer numberer =
                 run.add(
                         checked.rows(),
-                        document -> {
-                            checked.announce(document);
-                            completed.incrementAndGet();
-                        },
+                        new Notifier(checked.channels(), table.isEventLog(), completed),
                         resources.log(table));
         return new Running(numberer, completed);
     }

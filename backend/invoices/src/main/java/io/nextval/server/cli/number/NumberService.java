@@ -106,10 +106,7 @@ public final class NumberService {
         Numberer numberer =
                 workers.number(
                         checked.rows(),
-                        document -> {
-                            checked.announce(document);
-                            table.announced.incrementAndGet();
-                        },
+                        new Notifier(checked.channels(), table.described.isEventLog(), table.announced),
                         pause,
                         resources.log(table.described));
 
