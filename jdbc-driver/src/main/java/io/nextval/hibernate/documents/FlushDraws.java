@@ -70,7 +70,7 @@ public final class FlushDraws {
                 HibernateException
                         incomplete) { // That entity reports its missing value when it has its turn.
         }
-        List<Drawn> drawn = service.cluster().draws().draw(sequence, asText, all, true, 0);
+        List<Drawn> drawn = service.cluster().draws().draw(sequence, asText, all, 0);
         for (int i = 1; i < all.size(); i++) {
             early.put(following.get(i - 1), new Early(all.get(i), drawn.get(i)));
         }

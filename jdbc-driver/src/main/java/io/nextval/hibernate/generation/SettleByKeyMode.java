@@ -46,9 +46,7 @@ final class SettleByKeyMode extends SettleMode {
             KeyedDraws.Drawn drawn =
                     attempt == 1
                             ? flushes.draw(session, entity, sequence, isCode, call)
-                            : cluster.draws()
-                                    .draw(sequence, isCode, List.of(call), false, 0)
-                                    .get(0);
+                            : cluster.draws().draw(sequence, isCode, List.of(call), 0).get(0);
             if (drawn.refusal() != null) {
                 throw drawn.refusal();
             }

@@ -54,10 +54,9 @@ public final class ClusterLedger implements Ledger {
     }
 
     @Override
-    public List<Drawn> draw(
-            SequenceName sequence, boolean asText, List<Call> calls, boolean inOrder)
+    public List<Drawn> draw(SequenceName sequence, boolean asText, List<Call> calls)
             throws SQLException {
-        return draws.draw(sequence, asText, calls, inOrder, DRAW_SECONDS);
+        return draws.draw(sequence, asText, calls, DRAW_SECONDS);
     }
 
     @Override
@@ -85,6 +84,17 @@ public final class ClusterLedger implements Ledger {
     public List<Account> find(SequenceName sequence, String series, Object codeOrNumber)
             throws SQLException {
         return accounts.find(sequence, series, codeOrNumber);
+    }
+
+    @Override
+    public List<Account> following(Account account, int count) throws SQLException {
+        return accounts.select(
+                account.sequence(),
+                account.series(),
+                account.periodStart(),
+                " AND number > ? ORDER BY number LIMIT ?",
+                account.number(),
+                count);
     }
 
     @Override

@@ -83,30 +83,23 @@ public final class KeyedDraws {
     }
 
     /**
-     * Returns an outcome for each call.
+     * Returns an outcome for each call. New numbers follow the order of the calls.
      *
-     * @param inOrder whether the numbers must follow the order of the calls even on a node that has
-     *     yet to parse the statement, which costs a round trip
      * @param timeoutSeconds 0 for the driver's
      * @throws SQLException for any error other than the refusal of one call; some keys may have got
      *     their numbers
      */
     public List<Drawn> draw(
-            SequenceName sequence,
-            boolean asText,
-            List<Call> calls,
-            boolean inOrder,
-            int timeoutSeconds)
+            SequenceName sequence, boolean asText, List<Call> calls, int timeoutSeconds)
             throws SQLException {
         List<Drawn> drawn = new ArrayList<>();
         try (Connection connection = cluster.open()) {
             while (drawn.size() < calls.size()) {
                 int from = drawn.size();
                 Call first = calls.get(from);
-                boolean alone = inOrder && (from == 0 || !first.hasFormOf(calls.get(from - 1)));
                 List<List<@Nullable Object>> alike =
                         calls.subList(from, calls.size()).stream()
-                                .limit(alone ? 1 : Batches.ROWS_MAX)
+                                .limit(Batches.ROWS_MAX)
                                 .takeWhile(first::hasFormOf)
                                 .map(Call::parameters)
                                 .toList();

@@ -34,8 +34,7 @@ public interface Ledger {
     Collection<SequenceName> ofTenants(SequenceName pattern) throws SQLException;
 
     /** See {@link KeyedDraws#draw}. */
-    List<Drawn> draw(SequenceName sequence, boolean asText, List<Call> calls, boolean inOrder)
-            throws SQLException;
+    List<Drawn> draw(SequenceName sequence, boolean asText, List<Call> calls) throws SQLException;
 
     /** Settles numbers, and returns how many were open. */
     long settle(List<NumberRef> numbers) throws SQLException;
@@ -49,6 +48,9 @@ public interface Ledger {
     /** The accounts of a text or a bare number, in all periods of a series. */
     List<Account> find(SequenceName sequence, String series, Object codeOrNumber)
             throws SQLException;
+
+    /** The accounts of the same counter with the next greater numbers, at most this many. */
+    List<Account> following(Account account, int count) throws SQLException;
 
     /** The accounts of some keys in some series. Unless only open ones are wanted, this scans. */
     List<Account> ofKeys(

@@ -7,9 +7,7 @@ import io.nextval.numbering.NumberRef;
 import org.jspecify.annotations.Nullable;
 
 import java.time.LocalDate;
-import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -41,14 +39,5 @@ record Draw(Document row, String value, NumberRef number, @Nullable LocalDate da
     /** Whether the result of {@code DocumentTable.store} shows the number in its row. */
     boolean isIn(Map<Object, String> stored) {
         return value.stripTrailing().equals(stored.get(row.id()));
-    }
-
-    /**
-     * Whether rows that draw together must get their numbers in their order, which costs a round
-     * trip.
-     */
-    static boolean needsOrder(List<Document> rows, Set<Object> listed) {
-        return rows.stream().anyMatch(row -> listed.contains(row.id()))
-                || rows.stream().map(Document::date).distinct().count() > 1;
     }
 }

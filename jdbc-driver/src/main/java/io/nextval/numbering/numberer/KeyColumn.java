@@ -46,6 +46,10 @@ import java.util.stream.Collectors;
  */
 final class KeyColumn {
     private static final int ATTEMPTS_MAX = 1_000;
+
+    /** Other tables of the sequence may have drawn between the rows of one. */
+    private static final int NEIGHBOURS_PER_ROW = 8;
+
     private static final String RUNBOOK = "See docs/incidents/held-documents.md";
 
     private final DocumentTable table;
@@ -68,9 +72,8 @@ final class KeyColumn {
      * and its next turn finds the key known.
      *
      * @param due in the order in which they must get their numbers
-     * @param listed the ids of those that a search has found
      */
-    Draws draw(Sequence sequence, List<Document> due, Set<Object> listed) throws SQLException {
+    Draws draw(Sequence sequence, List<Document> due) throws SQLException {
         Draws draws = new Draws();
         Set<UUID> keys = new HashSet<>();
         List<Document> open = new ArrayList<>();
@@ -92,9 +95,8 @@ final class KeyColumn {
                 draws.waiting.add(row);
             }
         }
-        boolean inOrder = Draw.needsOrder(open, listed);
         for (int attempt = 1; !open.isEmpty() && attempt <= ATTEMPTS_MAX; attempt++) {
-            open = decide(sequence, draw(sequence, open, attempt, inOrder), draws);
+            open = decide(sequence, draw(sequence, open, attempt), draws);
         }
         String exhausted = "its key has had " + ATTEMPTS_MAX + " void numbers; give it a new key";
         open.forEach(row -> draws.refused.put(row, new SQLException(exhausted, "22023")));
@@ -114,15 +116,14 @@ final class KeyColumn {
                 false);
     }
 
-    private List<Answer> draw(Sequence sequence, List<Document> due, int attempt, boolean inOrder)
+    private List<Answer> draw(Sequence sequence, List<Document> due, int attempt)
             throws SQLException {
         List<Call> calls = new ArrayList<>();
         for (Document row : due) {
             String key = RowKey.of(requireNonNull(row.key()), attempt).text();
             calls.add(new Call(key, row.series(), Objects.toString(row.date(), null)));
         }
-        List<Drawn> drawn =
-                ledger.draw(sequence.name(), table.shape().storesText(), calls, inOrder);
+        List<Drawn> drawn = ledger.draw(sequence.name(), table.shape().storesText(), calls);
         List<Answer> answers = new ArrayList<>();
         for (int i = 0; i < due.size(); i++) {
             Call call = calls.get(i);
@@ -173,9 +174,12 @@ final class KeyColumn {
         requireNonNull(hasChanged.get(true)).forEach(each -> draws.waiting.add(each.row));
         List<Answer> unchanged = requireNonNull(hasChanged.get(false));
         Map<UUID, String> clones = clones(knownKeys(unchanged), now);
+        Map<NumberRef, Account> accounts =
+                ended(unchanged.stream().filter(each -> !open.containsKey(each.key)).toList());
+        accounts.putAll(open);
         List<Document> again = new ArrayList<>();
         for (Answer answer : unchanged) {
-            Account account = open.containsKey(answer.key) ? open.get(answer.key) : ended(answer);
+            Account account = accounts.get(answer.key);
             String clone = clones.get(answer.row.key());
             if (account != null && account.isVoid()) {
                 again.add(answer.row);
@@ -217,8 +221,37 @@ final class KeyColumn {
         return new Draw(answer.row, answer.drawn.value(), answer.key, date, source);
     }
 
+    /**
+     * Reads the accounts of numbers that are not open. The cluster finds only one such number in a
+     * request. But rows that lose their numbers in a failover have drawn one after the other, so
+     * the first account of each series leads to the others.
+     */
+    private Map<NumberRef, Account> ended(List<Answer> answers) throws SQLException {
+        Map<String, Integer> counts = new HashMap<>();
+        Map<NumberRef, String> values = new HashMap<>();
+        for (Answer answer : answers) {
+            counts.merge(answer.key.series(), 1, Integer::sum);
+            values.put(answer.key, answer.drawn.value());
+        }
+        boolean asText = table.shape().storesText();
+        Map<NumberRef, Account> accounts = new HashMap<>();
+        for (Answer answer : answers) {
+            Account account = accounts.containsKey(answer.key) ? null : find(answer);
+            if (account != null) {
+                accounts.put(answer.key, account);
+                Integer count = counts.remove(answer.key.series());
+                if (count != null && count > 1) {
+                    ledger.following(account, count * NEIGHBOURS_PER_ROW).stream()
+                            .filter(each -> each.value(asText).equals(values.get(each.keyRef())))
+                            .forEach(each -> accounts.put(each.keyRef(), each));
+                }
+            }
+        }
+        return accounts;
+    }
+
     /** Null if the owner of the sequence has deleted the account, which its key outlives. */
-    private @Nullable Account ended(Answer answer) throws SQLException {
+    private @Nullable Account find(Answer answer) throws SQLException {
         String value = answer.drawn.value();
         Object number = table.shape().storesText() ? value : Long.valueOf(value);
         return ledger.find(answer.key.sequence(), answer.key.series(), number).stream()

@@ -90,7 +90,7 @@ final class NumberingPass {
         List<Draw> draws = new ArrayList<>();
         for (Map.Entry<SequenceName, List<Document>> each : bySequence.entrySet()) {
             try {
-                draws.addAll(draw(each.getKey(), each.getValue(), listed, read.locked()));
+                draws.addAll(draw(each.getKey(), each.getValue(), read.locked()));
             } catch (SQLException e) {
                 failedForTenant(each.getValue(), e);
             }
@@ -110,8 +110,7 @@ final class NumberingPass {
     }
 
     /** With dates in order, a locked row draws too, or a later date would shut it out. */
-    private List<Draw> draw(
-            SequenceName name, List<Document> documents, Set<Object> listed, Set<Object> locked)
+    private List<Draw> draw(SequenceName name, List<Document> documents, Set<Object> locked)
             throws SQLException {
         Sequence sequence = parts.sequences().forDrawing(name);
         List<Document> allowed = withoutStoppedSeries(sequence, documents);
@@ -122,7 +121,7 @@ final class NumberingPass {
         if (inTurn.isEmpty()) {
             return List.of();
         }
-        Draws draws = keys.draw(sequence, inTurn, listed);
+        Draws draws = keys.draw(sequence, inTurn);
         draws.waiting.forEach(row -> backlog.postpone(row.id()));
         resumeAfter(draws.numbers);
         refuse(draws.refused);

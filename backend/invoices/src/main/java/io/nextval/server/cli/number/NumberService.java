@@ -106,7 +106,8 @@ public final class NumberService {
         Numberer numberer =
                 workers.number(
                         checked.rows(),
-                        new Notifier(checked.channels(), table.described.isEventLog(), table.announced),
+                        new Notifier(
+                                checked.channels(), table.described.isEventLog(), table.announced),
                         pause,
                         resources.log(table.described));
 

@@ -45,8 +45,7 @@ final class RehearsedLedger implements Ledger {
     }
 
     @Override
-    public List<Drawn> draw(
-            SequenceName sequence, boolean asText, List<Call> calls, boolean inOrder)
+    public List<Drawn> draw(SequenceName sequence, boolean asText, List<Call> calls)
             throws SQLException {
         Set<String> series = calls.stream().map(Call::seriesOrEmpty).collect(Collectors.toSet());
         Map<List<String>, Account> known = new HashMap<>();
@@ -115,6 +114,11 @@ final class RehearsedLedger implements Ledger {
     @Override
     public Collection<SequenceName> ofTenants(SequenceName pattern) throws SQLException {
         return ledger.ofTenants(pattern);
+    }
+
+    @Override
+    public List<Account> following(Account account, int count) throws SQLException {
+        return ledger.following(account, count);
     }
 
     @Override

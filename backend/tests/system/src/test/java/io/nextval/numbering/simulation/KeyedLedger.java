@@ -27,8 +27,7 @@ record KeyedLedger(FaultyProcess process, StateMachine cluster, VirtualTime time
     }
 
     @Override
-    public List<Drawn> draw(
-            SequenceName sequence, boolean asText, List<Call> calls, boolean inOrder)
+    public List<Drawn> draw(SequenceName sequence, boolean asText, List<Call> calls)
             throws SQLException {
         return process.callCluster(
                 "draw " + calls.stream().map(Call::key).toList(),
@@ -57,6 +56,19 @@ record KeyedLedger(FaultyProcess process, StateMachine cluster, VirtualTime time
             throws SQLException {
         return process.callCluster(
                 "find " + code, () -> cluster.select(each -> each.code().equals(code)));
+    }
+
+    @Override
+    public List<Account> following(Account account, int count) throws SQLException {
+        return process.callCluster(
+                "following " + account.code(),
+                () ->
+                        cluster.select(
+                                each ->
+                                        each.series().equals(account.series())
+                                                && each.periodStart().equals(account.periodStart())
+                                                && each.number() > account.number()
+                                                && each.number() <= account.number() + count));
     }
 
     @Override

@@ -71,11 +71,7 @@ final class KeylessHistory {
                             row.series(),
                             Objects.toString(row.date(), null));
             String value =
-                    ledger.draw(
-                                    table.sequenceName(),
-                                    rows.shape().storesText(),
-                                    List.of(call),
-                                    false)
+                    ledger.draw(table.sequenceName(), rows.shape().storesText(), List.of(call))
                             .get(0)
                             .value();
             var unused = rows.store(List.of(new Change(row, row.numbered(value, row.date()))));
