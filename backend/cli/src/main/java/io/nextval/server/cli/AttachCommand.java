@@ -68,7 +68,7 @@ final class AttachCommand implements Callable<Integer> {
             names = "--sequence-options",
             paramLabel = "SQL",
             description =
-                    "Clauses with which a missing sequence is created, such as PER YEAR FORMAT 'INV-{YYYY}-{N}'.")
+                    "Clauses with which a missing sequence is created, such as PER YEAR FORMAT 'INV-{YYYY}-{N}'. An event log needs none.")
     private @Nullable String sequenceOptions;
 
     @Option(
@@ -156,6 +156,12 @@ final class AttachCommand implements Callable<Integer> {
     private boolean acceptsBeginImmediate;
 
     @Option(
+            names = "--accept-order",
+            description =
+                    "State that each new row of an event log sorts after all earlier ones, although no counter of the database ensures that.")
+    private boolean acceptsOrder;
+
+    @Option(
             names = "--migration-file",
             paramLabel = "FILE",
             description =
@@ -206,7 +212,8 @@ final class AttachCommand implements Callable<Integer> {
                                 acceptsOutsideNumbers,
                                 acceptsOtherSequences,
                                 acceptsDowntime,
-                                acceptsBeginImmediate),
+                                acceptsBeginImmediate,
+                                acceptsOrder),
                         takesOverAgain,
                         Duration.ofSeconds(timeout));
         try (Connection cluster = connect(target)) {

@@ -41,6 +41,10 @@ public record Guard(String sequence, String key, String number) {
         NOTIFIER("nextval notifier of "),
         /** Refuses the numbers that the numbering has not stored. */
         STRICT("nextval strict part of "),
+        /** Refuses to delete an event that has no number. */
+        DELETE("nextval delete check of "),
+        /** Refuses to truncate a table with such an event. */
+        TRUNCATE("nextval truncate check of "),
         /** Stands in for the unique index of the numbers. */
         UNIQUE("nextval unique check of "),
         /** Holds a {@link TakeoverRecord}, and does nothing. */

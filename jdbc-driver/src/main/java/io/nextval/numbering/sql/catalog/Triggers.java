@@ -48,6 +48,7 @@ public final class Triggers {
      * @param guard that of the number's column; null if there is none, or the user may not see it
      * @param takeover that of the guard's sequence; null if none is recorded
      * @param checksNumbers whether a trigger stands in for the unique index of the numbers
+     * @param guardsDeletes whether the table is attached as an event log
      * @param siblings the guards of other tables, by the table as SQL
      * @param otherScopes the conditions of the other sequences that have a guard on the number's
      *     column, by the sequence
@@ -57,6 +58,7 @@ public final class Triggers {
             @Nullable Guard guard,
             @Nullable TakeoverRecord takeover,
             boolean checksNumbers,
+            boolean guardsDeletes,
             Map<String, Guard> siblings,
             Map<String, String> otherScopes,
             List<String> otherNumbers) {}
@@ -111,6 +113,7 @@ public final class Triggers {
                 own(all, Guard.Role.UNIQUE) != null
                         || (own(all, Guard.Role.STRICT) != null
                                 && database.product().matches("MySQL|MariaDB")),
+                own(all, Guard.Role.DELETE) != null,
                 siblings,
                 otherScopes,
                 otherNumbers);

@@ -2,6 +2,7 @@ package io.nextval.server.cli.attach;
 
 import io.nextval.numbering.sql.catalog.Guard;
 import io.nextval.numbering.sql.catalog.TableCatalog.Field;
+import io.nextval.server.cli.attach.TriggerRefusal.Certainty;
 
 import org.jspecify.annotations.Nullable;
 
@@ -143,7 +144,12 @@ final class ApplicationTriggers {
             String problem = problem(code.source, isAttached, becomesStrict);
             if (problem != null) {
                 problems.add(problem);
-            } else if (problems.isEmpty()) {
+            }
+            String refusal = refusal(code.source, isAttached);
+            if (refusal != null) {
+                problems.add(refusal);
+            }
+            if (problems.isEmpty()) {
                 others.add(code.name);
             }
             for (String each : problems) {
@@ -174,6 +180,28 @@ final class ApplicationTriggers {
             return "replaces writes of the table. Check that an UPDATE of the key or the number still reaches its row";
         }
         return null;
+    }
+
+    /** One refused event holds up all readers, so a new event log tolerates no doubt. */
+    private @Nullable String refusal(String source, boolean isAttached) {
+        Certainty least =
+                isAttached
+                        ? Certainty.CERTAIN
+                        : target.described().isEventLog() ? Certainty.POSSIBLE : Certainty.LIKELY;
+        Certainty found = TriggerRefusal.in(source, target);
+        if (found.compareTo(least) < 0) {
+            return null;
+        }
+        String limit =
+                target.dialect() instanceof MySqlDialect
+                        ? "a condition that compares their old and new values"
+                        : "UPDATE OF";
+        return "%s UPDATE, and a row could then not store the number that it has drawn. Let it allow an UPDATE that sets only %s or %s, for example by limiting it to the other columns with %s"
+                .formatted(
+                        found == Certainty.CERTAIN ? "refuses every" : "may refuse an",
+                        String.join(" and ", UpdateCheck.columns(target)),
+                        target.keySql(),
+                        limit);
     }
 
     /** Returns a problem for each column of the series or the date that an UPDATE may change. */

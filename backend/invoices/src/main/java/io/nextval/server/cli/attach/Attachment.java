@@ -34,8 +34,9 @@ public final class Attachment {
     private Attachment(Request request, Session cluster, List<TargetTable> targets, Streams streams)
             throws SQLException {
         List<SequencePlan> plans = new ArrayList<>();
+        boolean isLog = targets.stream().anyMatch(TargetTable::guardsDeletes);
         for (TargetTable target : targets) {
-            plans.add(SequencePlan.of(cluster, target, request.sequenceOptions()));
+            plans.add(SequencePlan.of(cluster, target, request.sequenceOptions(), isLog));
             if (!plans.get(0).statements().equals(plans.get(plans.size() - 1).statements())) {
                 throw TargetTable.refusal(
                         target.described(),
@@ -165,7 +166,15 @@ public final class Attachment {
                         table.target().described(),
                         "it is being numbered without a key column. Switch it first, with a command of its own");
             }
+            if (target.described().isEventLog() && (table.beginsSwitch() || request.switches())) {
+                throw TargetTable.refusal(
+                        target.described(),
+                        "it is being numbered without a key column, and its switch needs the accounts that an event log summarizes. Switch it first, without event-log");
+            }
             tables.add(table);
+        }
+        if (targets.get(0).described().isEventLog()) {
+            findings.notes.add(LogRetention.of(sequence.definition()).note());
         }
         new OldFaults(request, comparison, findings).check(tables);
     }
@@ -174,6 +183,10 @@ public final class Attachment {
         List<String> lines = new ArrayList<>();
         if (!sequence.exists()) {
             lines.add("Create the sequence " + counters.sequence().readable() + '.');
+        } else if (!sequence.statements().isEmpty()) {
+            lines.add(
+                    "Run %s. The cluster then summarizes the older accounts, which cannot be undone."
+                            .formatted(sequence.statements().get(0)));
         }
         if (moves > 0) {
             lines.add(
@@ -244,13 +257,10 @@ public final class Attachment {
      * move.
      */
     private long advance(
-            CounterComparison comparison,
-            List<String> creation,
-            Consumer<String> out,
-            boolean applies)
+            CounterComparison comparison, List<String> ddl, Consumer<String> out, boolean applies)
             throws SQLException {
         out.accept("== Statements for the cluster");
-        for (String statement : creation) {
+        for (String statement : ddl) {
             out.accept(statement + ';');
             if (applies) {
                 counters.cluster().execute(statement);
@@ -296,7 +306,7 @@ public final class Attachment {
                     comparison.behind(
                             "The numbering already runs on this table, so %s of them were not moved. Correct a row that has got another series or date, and otherwise run its statement, which --show-sql prints"
                                     .formatted(withheld)));
-        } else if (creation.isEmpty() && comparison.countersBehind() == 0) {
+        } else if (ddl.isEmpty() && comparison.countersBehind() == 0) {
             out.accept("-- The sequence exists, and no counter is behind the table.");
         }
         out.accept("");

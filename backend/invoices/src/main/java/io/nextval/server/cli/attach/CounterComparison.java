@@ -271,10 +271,10 @@ public final class CounterComparison implements AutoCloseable {
                 return;
             }
             long previous =
-                    before != null
-                            ? before.rank()
-                            : Math.max(counters.origin(), position.forgotten());
-            if (before != null && previous == row.rank()) {
+                    Math.max(
+                            before != null ? before.rank() : counters.origin(),
+                            position.forgotten());
+            if (before != null && before.rank() == row.rank()) {
                 String texts =
                         before.text().equals(row.text())
                                 ? row.text()

@@ -82,7 +82,7 @@ record Counters(Session cluster, SequenceName sequence, SequenceDefinition defin
     void forEach(Consumer<Position> sink) throws SQLException {
         if (!definition.numbering().hasCounters()) {
             List<String> row = onlyPosition();
-            sink.accept(new Position("", Days.NONE, last(row.get(0), row.get(1)), Long.MIN_VALUE));
+            sink.accept(new Position("", Days.NONE, last(row.get(0), row.get(1)), forgotten()));
             return;
         }
         String from = "";
@@ -121,6 +121,13 @@ record Counters(Session cluster, SequenceName sequence, SequenceDefinition defin
                     "SELECT last_value, 't' FROM pg_sequences WHERE schemaname = ? AND sequencename = ? AND last_value IS NOT NULL";
             return cluster.rows(used, names()).stream().findFirst().orElseThrow(() -> e);
         }
+    }
+
+    private long forgotten() throws SQLException {
+        String sql =
+                "SELECT forgotten_up_to FROM nextval.sequence_usage WHERE schema = ? AND name = ? AND forgotten_up_to IS NOT NULL";
+        List<List<String>> rows = cluster.rows(sql, names());
+        return rows.isEmpty() ? Long.MIN_VALUE : rank(Long.parseLong(rows.get(0).get(0)));
     }
 
     private long last(String value, String isCalled) {

@@ -46,7 +46,7 @@ record Definer(TargetTable target, MySqlDialect dialect, String account) {
             return lacking;
         }
         List<String> needed = new ArrayList<>(List.of("TRIGGER"));
-        if (source.contains("NEW.")) {
+        if (source.contains("NEW.") || source.contains("OLD.")) {
             needed.add("SELECT");
         }
         if (source.contains("SET NEW.")) {

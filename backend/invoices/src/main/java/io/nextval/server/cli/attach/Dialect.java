@@ -131,6 +131,9 @@ sealed interface Dialect permits PostgresDialect, MySqlDialect, SqliteDialect {
     /** The triggers that refuse a number which the numbering has not stored. */
     Creation strictGuard(GuardRules rules, String name, String mark);
 
+    /** The trigger that refuses to delete an event without a number. */
+    Creation deleteCheck(GuardRules rules, String name, String mark);
+
     /** A trigger that only has a mark. */
     Creation marker(TargetTable target, String name, String mark);
 

@@ -25,6 +25,7 @@ import java.util.stream.Collectors;
  */
 record GuardRules(TargetTable target, boolean fillsKeys) {
     static final String FOREIGN_NUMBER = "only the numbering gives numbers";
+    static final String WAITING_EVENT = "an event without a number cannot be deleted";
 
     private static final int LINE_CHARS = 72;
     private static final String OLD_HAS_KEY = "old_has_key";
@@ -199,6 +200,13 @@ record GuardRules(TargetTable target, boolean fillsKeys) {
         return target.hasScope()
                 ? all(hasNumber(row), holds(row, target.columns().where()))
                 : hasNumber(row);
+    }
+
+    /** The condition that the row OLD is an event that waits for its number. It is never NULL. */
+    String isWaitingEvent() {
+        return target.hasScope()
+                ? all(lacksNumber("OLD"), holds("OLD", target.columns().where()))
+                : lacksNumber("OLD");
     }
 
     private String hasNumber(String row) {

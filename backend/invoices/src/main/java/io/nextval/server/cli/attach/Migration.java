@@ -75,6 +75,9 @@ final class Migration {
         if (triggers.has(Guard.Role.GUARD) && dialect instanceof SqliteDialect sqlite) {
             steps.addAll(0, sqlite.restoreCorrections(target));
         }
+        if (target.described().isEventLog()) {
+            steps.addAll(triggers.deleteChecks());
+        }
         steps.addAll(triggers.notifier(aim.notifies));
         addDefault(sharesKey);
         if (aim.getsKey != null) {

@@ -226,6 +226,19 @@ record MySqlDialect(boolean isMariaDb) implements Dialect {
         return pair(rules.target(), name, mark, "AFTER", update, new Rule(foreign, refuse));
     }
 
+    @Override
+    public Creation deleteCheck(GuardRules rules, String name, String mark) {
+        TargetTable target = rules.target();
+        String trigger = qualified(target.catalog().relation(), name);
+        Rule rule =
+                new Rule(
+                        GuardRules.all(rules.isWaitingEvent(), IS_GUARDED),
+                        signal(rules, GuardRules.WAITING_EVENT));
+        return new Creation(
+                List.of(rule.create(trigger, "BEFORE DELETE", target.table(), mark)),
+                List.of(DROP + trigger));
+    }
+
     /**
      * Triggers that refuse what a unique index would. They read without locks, because gap locks
      * would make writers deadlock, and so they miss a row that another transaction is writing.

@@ -91,6 +91,26 @@ final class OwnTriggers {
                 (name, mark) -> dialect.guard(rules, name, mark));
     }
 
+    /** Plans the triggers that keep an event until it has its number. */
+    List<Step> deleteChecks() throws SQLException {
+        List<Step> steps =
+                new ArrayList<>(
+                        plan(
+                                Role.DELETE,
+                                "The guard refuses to delete an event that has no number.",
+                                (name, mark) -> dialect.deleteCheck(rules, name, mark)));
+        if (dialect instanceof PostgresDialect postgres) {
+            boolean isNew =
+                    steps.addAll(
+                            plan(
+                                    Role.TRUNCATE,
+                                    "The guard refuses to truncate the table while an event has no number.",
+                                    (name, mark) -> postgres.truncateCheck(rules, name, mark)));
+            steps.addAll(postgres.truncateChecksOfPartitions(target, isNew));
+        }
+        return steps;
+    }
+
     List<Step> notifier(boolean isWanted) throws SQLException {
         if (!(dialect instanceof PostgresDialect postgres)) {
             return List.of();

@@ -1,5 +1,6 @@
 package io.nextval.server.cli.attach;
 
+import io.nextval.numbering.sql.catalog.Guard;
 import io.nextval.numbering.sql.catalog.TableCatalog;
 import io.nextval.numbering.sql.catalog.TableCatalog.Field;
 import io.nextval.numbering.sql.catalog.TableCatalog.Relation;
@@ -63,6 +64,60 @@ record PostgresDialect(String searchPath) implements Dialect {
             END IF;
             RETURN NULL;
             """;
+
+    /** A row that moves to another partition is deleted too, but its key is still in the table. */
+    private static final String MOVED =
+            """
+            DECLARE
+              is_moved boolean;
+            BEGIN
+              EXECUTE 'SELECT EXISTS (SELECT 1 FROM ' || pg_partition_root(TG_RELID) || %s
+                INTO is_moved USING OLD.%s;
+              IF is_moved THEN
+                RETURN NULL;
+              END IF;
+            END;
+            """;
+
+    /** An older snapshot would hide the events that TRUNCATE has waited for. */
+    private static final String TRUNCATE =
+            """
+            IF %s THEN
+              IF current_setting('transaction_isolation') <> 'read committed' THEN
+                RAISE EXCEPTION USING ERRCODE = '23000', MESSAGE =
+                  'Nextval guard: an event log can be truncated only at the level READ COMMITTED';
+              END IF;
+              DECLARE
+                has_waiting boolean;
+              BEGIN
+                EXECUTE 'SELECT EXISTS (SELECT 1 FROM ' || CAST(TG_RELID AS regclass)
+                  || %s INTO has_waiting;
+                IF has_waiting THEN
+            %s    END IF;
+              END;
+            END IF;
+            RETURN NULL;
+            """;
+
+    /** Lists the statements that give each partition the table's trigger with a mark. */
+    private static final String PARTITION_TRIGGERS =
+            """
+            SELECT format('CREATE TRIGGER %%I BEFORE TRUNCATE ON %%s EXECUTE FUNCTION %%s', tgname, relid, CAST(tgfoid AS regprocedure))
+                FROM pg_trigger t JOIN pg_proc p ON p.oid = tgfoid, pg_partition_tree(tgrelid) JOIN pg_class c ON c.oid = relid
+                WHERE tgrelid = to_regclass(%s) AND strpos(prosrc, %s) > 0 AND relkind <> 'f'
+                AND NOT EXISTS (SELECT 1 FROM pg_trigger own WHERE own.tgrelid = relid AND own.tgfoid = t.tgfoid)""";
+
+    private static final String FOR_EACH_STATEMENT =
+            """
+
+            DECLARE
+              each_statement text;
+            BEGIN
+              FOR each_statement IN %s
+              LOOP
+                EXECUTE each_statement;
+              END LOOP;
+            END\s""";
 
     private static final String VIRTUAL_COLUMNS =
             "SELECT attname FROM pg_attribute WHERE attrelid = to_regclass(%s) AND attgenerated = 'v'";
@@ -244,9 +299,12 @@ record PostgresDialect(String searchPath) implements Dialect {
                         .formatted(literal(target.table()));
         List<Trigger> all = new ArrayList<>();
         for (List<String> row : target.session().rows(sql)) {
+            String function = quoted(row.get(3)) + '.' + quoted(row.get(4));
             List<String> drop =
-                    drop(target, row.get(2), quoted(row.get(3)) + '.' + quoted(row.get(4)));
-            drop = drop.subList(0, row.get(5).equals("1") ? 2 : 1);
+                    Guard.Role.of(row.get(0)) == Guard.Role.TRUNCATE
+                            ? dropWithPartitions(function)
+                            : drop(target, row.get(2), function)
+                                    .subList(0, row.get(5).equals("1") ? 2 : 1);
             boolean works = row.get(1).matches("[OA]") && !row.get(6).contains("$user");
             all.add(new Trigger(row.get(2), row.get(0), works, drop));
         }
@@ -257,6 +315,11 @@ record PostgresDialect(String searchPath) implements Dialect {
         return List.of(
                 "DROP TRIGGER IF EXISTS " + quoted(trigger) + " ON " + target.table(),
                 "DROP FUNCTION IF EXISTS " + function + "()");
+    }
+
+    /** Drops the triggers of a function, also those of partitions that are detached by now. */
+    private static List<String> dropWithPartitions(String function) {
+        return List.of("DROP FUNCTION IF EXISTS " + function + "() CASCADE");
     }
 
     /**
@@ -324,6 +387,61 @@ record PostgresDialect(String searchPath) implements Dialect {
     }
 
     @Override
+    public Creation deleteCheck(GuardRules rules, String name, String mark) {
+        TargetTable target = rules.target();
+        String key = target.keySql();
+        String refuse =
+                (target.catalog().isPartitioned()
+                                ? MOVED.formatted(literal(" WHERE " + key + " = $1)"), key)
+                                : "")
+                        + raise(rules, GuardRules.WAITING_EVENT);
+        String body =
+                "IF %s THEN\n%sEND IF;\nRETURN NULL;\n"
+                        .formatted(
+                                GuardRules.all(rules.isWaitingEvent(), IS_GUARDED),
+                                refuse.indent(2));
+        return trigger(target, name, mark, "AFTER DELETE", "", body);
+    }
+
+    /** The trigger that refuses to truncate a table with an event that has no number. */
+    Creation truncateCheck(GuardRules rules, String name, String mark) {
+        TargetTable target = rules.target();
+        String function = qualified(target.catalog().relation(), name);
+        String rows = dollarQuoted("rows", " AS OLD WHERE " + rules.isWaitingEvent() + ')');
+        String body =
+                TRUNCATE.formatted(
+                        IS_GUARDED, rows, raise(rules, GuardRules.WAITING_EVENT).indent(6));
+        String trigger =
+                "CREATE TRIGGER %s BEFORE TRUNCATE ON %s\n  EXECUTE FUNCTION %s()"
+                        .formatted(quoted(name), target.table(), function);
+        return new Creation(
+                List.of(function(target, function, mark, body), trigger),
+                dropWithPartitions(function));
+    }
+
+    /**
+     * Partitions inherit no TRUNCATE trigger. The step finds them when it runs, because a migration
+     * file may meet others than the command has seen.
+     *
+     * @param isNew whether an earlier step creates the table's own trigger
+     */
+    List<Step> truncateChecksOfPartitions(TargetTable target, boolean isNew) throws SQLException {
+        String mark = target.newGuard().mark(Guard.Role.TRUNCATE) + ',';
+        String lacking = PARTITION_TRIGGERS.formatted(literal(target.table()), literal(mark));
+        if (!target.catalog().isPartitioned()
+                || (!isNew && target.session().rows(lacking).isEmpty())) {
+            return List.of();
+        }
+        return List.of(
+                new Step.Brief(
+                        "The guard refuses to truncate a partition with an event that has no number.",
+                        List.of(
+                                "DO "
+                                        + dollarQuoted(
+                                                "each", FOR_EACH_STATEMENT.formatted(lacking)))));
+    }
+
+    @Override
     public Creation marker(TargetTable target, String name, String mark) {
         return trigger(target, name, mark, "AFTER INSERT", " WHEN (false)", "RETURN NULL;\n");
     }
@@ -349,15 +467,19 @@ record PostgresDialect(String searchPath) implements Dialect {
     private Creation trigger(
             TargetTable target, String name, String mark, String events, String when, String body) {
         String function = qualified(target.catalog().relation(), name);
-        // A condition may name other tables and functions, which another session may not find.
-        String path = target.conditionsArePlain() ? "" : " SET search_path = " + searchPath;
-        String source = dollarQuoted("nextval", FUNCTION.formatted(mark, body.indent(2)));
-        String header =
-                "CREATE FUNCTION " + function + "() RETURNS trigger LANGUAGE plpgsql" + path;
         String trigger = "CREATE TRIGGER " + quoted(name) + ' ' + events + " ON " + target.table();
         trigger += " FOR EACH ROW" + when + "\n  EXECUTE FUNCTION " + function + "()";
         return new Creation(
-                List.of(header + " AS " + source, trigger), drop(target, name, function));
+                List.of(function(target, function, mark, body), trigger),
+                drop(target, name, function));
+    }
+
+    private String function(TargetTable target, String name, String mark, String body) {
+        // A condition may name other tables and functions, which another session may not find.
+        String path = target.conditionsArePlain() ? "" : " SET search_path = " + searchPath;
+        String source = dollarQuoted("nextval", FUNCTION.formatted(mark, body.indent(2)));
+        return "CREATE FUNCTION %s() RETURNS trigger LANGUAGE plpgsql%s AS %s"
+                .formatted(name, path, source);
     }
 
     @Override

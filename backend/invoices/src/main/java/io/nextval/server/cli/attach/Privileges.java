@@ -195,6 +195,6 @@ final class Privileges {
         return target.dialect() instanceof MySqlDialect
                 ? PrimaryCheck.mySqlReplica(session.connection()) != null
                 : target.dialect() instanceof PostgresDialect
-                        && session.holds("pg_is_in_recovery()");
+                        && session.holds("current_setting('transaction_read_only') = 'on'");
     }
 }

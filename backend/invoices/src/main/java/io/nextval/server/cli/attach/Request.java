@@ -54,6 +54,7 @@ public record Request(
      * @param otherSequences whether no row can meet both {@code where} and that of another sequence
      * @param downtime whether a step may abort the application's transactions
      * @param beginImmediate whether the application's writers use SQLite's BEGIN IMMEDIATE
+     * @param order whether the order of the waiting events is that of their inserts
      */
     public record Accepted(
             boolean oldNumbers,
@@ -63,5 +64,6 @@ public record Request(
             boolean outsideNumbers,
             boolean otherSequences,
             boolean downtime,
-            boolean beginImmediate) {}
+            boolean beginImmediate,
+            boolean order) {}
 }

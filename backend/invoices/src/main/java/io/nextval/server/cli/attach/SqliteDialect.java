@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /** The SQL of SQLite 3.35 and later. Stateless. */
 final class SqliteDialect implements Dialect {
     /** A trigger cannot read a session's state, but only one transaction writes at a time. */
-    private static final String CORRECTIONS = "nextval_correction";
+    static final String CORRECTIONS = "nextval_correction";
 
     private static final String CREATE_CORRECTIONS =
             "CREATE TABLE IF NOT EXISTS nextval_correction (began text NOT NULL DEFAULT CURRENT_TIMESTAMP)";
@@ -247,6 +247,14 @@ final class SqliteDialect implements Dialect {
                         trigger(target, name, "BEFORE UPDATE", mark, onUpdate),
                         trigger(target, name + "_insert", "AFTER INSERT", mark, refuse + ';')),
                 List.of(DROP + quoted(name), DROP + quoted(name + "_insert")));
+    }
+
+    @Override
+    public Creation deleteCheck(GuardRules rules, String name, String mark) {
+        String refuse = raise(rules, GuardRules.WAITING_EVENT, rules.isWaitingEvent()) + ';';
+        return new Creation(
+                List.of(trigger(rules.target(), name, "BEFORE DELETE", mark, refuse)),
+                List.of(DROP + quoted(name)));
     }
 
     @Override

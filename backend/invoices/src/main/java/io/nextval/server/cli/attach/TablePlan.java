@@ -273,6 +273,10 @@ final class TablePlan {
         String names = judged.isEmpty() ? "none" : String.join(", ", judged);
         summary.add("Checked: the constraints and indexes on " + column + names + '.');
         checkTriggers(privileges.showTriggers(), isAttached);
+        summary.add(new UpdateCheck(target, findings).check(request.applies()));
+        summary.addAll(
+                new EventLogChecks(target, request.accepted(), findings)
+                        .check(sequence.definition()));
         if (privileges.hideReplication()) {
             summary.add(
                     "Not checked: whether the server is a replica, which this user may not ask.");

@@ -38,6 +38,7 @@ import java.util.stream.Stream;
  * @param rows reads the table without its key column, which may not exist yet
  * @param guard the guard of this sequence's numbers; null if there is none
  * @param takeover null if none is recorded
+ * @param guardsDeletes whether it is attached as an event log
  * @param otherScopes see {@link Triggers.Found}
  * @param keySql the key column, as SQL
  * @param key the key column as it is, or as it will be added
@@ -50,6 +51,7 @@ record TargetTable(
         SqlTable rows,
         @Nullable Guard guard,
         @Nullable TakeoverRecord takeover,
+        boolean guardsDeletes,
         Map<String, String> otherScopes,
         String keySql,
         Field key) {
@@ -119,6 +121,11 @@ record TargetTable(
                                 .formatted(other, columns.number()));
             }
         }
+        if (triggers.guardsDeletes() && !described.isEventLog()) {
+            throw refusal(
+                    described,
+                    "it is attached as an event log. Add event-log to its description, or first follow docs/reference/attach.md#the-way-back");
+        }
         Guard guard = triggers.guard();
         String keySql =
                 requireNonNullElse(
@@ -146,6 +153,7 @@ record TargetTable(
                         rows,
                         guard,
                         triggers.takeover(),
+                        triggers.guardsDeletes(),
                         triggers.otherScopes(),
                         keySql,
                         key);

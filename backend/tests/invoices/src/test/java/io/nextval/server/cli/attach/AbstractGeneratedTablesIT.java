@@ -90,7 +90,7 @@ abstract class AbstractGeneratedTablesIT extends AttachFixture {
             assertThat(inspection).contains("names the column code");
         }
         if (table.locksRows()) {
-            assertThat(inspection).contains("Not checked: what these triggers do");
+            assertThat(inspection).contains("may refuse an UPDATE");
             return false;
         }
         List<String> options = new ArrayList<>(table.options());

@@ -9,7 +9,7 @@ import java.sql.SQLException;
 import java.util.List;
 
 /** Which triggers the command keeps, and which it replaces, in every database. */
-abstract class AbstractGuardIT extends AbstractFindingsIT {
+abstract class AbstractGuardIT extends AbstractEventLogIT {
     /** The names of the guard's triggers and of its strict part. */
     static List<String> guards(Site site) throws SQLException {
         String all =

@@ -293,7 +293,8 @@ final class PostgresInspectionIT extends AttachFixture {
     void aFailedApplyPrintsTheWayBack() throws Exception {
         Site site = withTrigger("BEFORE UPDATE ON invoice FOR EACH ROW", "RAISE 'frozen'");
         site.insertDue();
-        Site.Result result = site.launch("attach", site.invoice(YEARLY, "--apply"));
+        Site.Result result =
+                site.launch("attach", site.invoice(YEARLY, "--apply", "--accept-triggers"));
         assertThat(result.code()).isNotZero();
         String back = Site.section(result.text(), "The way back");
         site.runScript(back.substring(0, back.lastIndexOf(";\n\n")));

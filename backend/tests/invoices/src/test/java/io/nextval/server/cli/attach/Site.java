@@ -41,6 +41,33 @@ record Site(String name, String database, String cluster, Path directory) {
         return options.toArray(String[]::new);
     }
 
+    /** The options that describe the table {@code outbox}, followed by further ones. */
+    String[] outbox(String... more) {
+        Stream<String> described =
+                Stream.of(
+                        "--database=" + database,
+                        "--table=" + name + ".events=outbox",
+                        "--number-column=number");
+        return Stream.concat(described, Stream.of(more)).toArray(String[]::new);
+    }
+
+    /** Attaches {@code outbox} as an event log, writes its table file, and expects no finding. */
+    String applyLog(String... more) {
+        List<String> options =
+                new ArrayList<>(List.of("--event-log", "--apply", "--write-table-file=" + file()));
+        options.addAll(List.of(more));
+        return run(0, "attach", outbox(options.toArray(String[]::new)));
+    }
+
+    /** Expects a finding for {@code outbox} as an event log, and returns the findings. */
+    String refusedLog(String... more) {
+        List<String> options = new ArrayList<>(List.of("--event-log", "--apply"));
+        options.addAll(List.of(more));
+        String output = run(1, "attach", outbox(options.toArray(String[]::new)));
+        assertThat(output).contains("Nothing was changed");
+        return section(output, "Findings");
+    }
+
     Path file() {
         return directory.resolve(name + ".table");
     }
