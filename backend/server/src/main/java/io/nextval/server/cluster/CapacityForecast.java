@@ -33,8 +33,11 @@ public record CapacityForecast(
     /** It ends only above this many, so that a rate near the threshold does not make it flap. */
     private static final int RELIEF_DAYS = 210;
 
+    /** The rate of a burst says nothing about a later end. */
+    private static final int BURST_DAYS = 1;
+
     private static final int WARNINGS_MAX = 10;
-    private static final int BISECTIONS = 24;
+    private static final int BISECTIONS = 32;
 
     /**
      * The forecast that follows this one.
@@ -65,7 +68,10 @@ public record CapacityForecast(
         }
         if (ends.stream().noneMatch(CapacityWarning::isOfMemory)) {
             double others = groups.stream().mapToDouble(GroupGrowth::otherBytesPerDay).sum();
-            ends.add(endOfMemory(all, others, freeBytes, wallMillis));
+            CapacityWarning usual = endOfMemory(all, others, freeBytes, wallMillis);
+            List<SequenceGrowth> bursting = all.stream().map(SequenceGrowth::inBurst).toList();
+            CapacityWarning inBurst = endOfMemory(bursting, others, freeBytes, wallMillis);
+            ends.add(inBurst.daysLeft() < BURST_DAYS ? inBurst : usual);
         }
         ends.sort(Comparator.comparingDouble(CapacityWarning::daysLeft));
         return new CapacityForecast(

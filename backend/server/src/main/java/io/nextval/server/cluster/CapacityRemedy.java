@@ -9,8 +9,7 @@ import io.nextval.sql.model.SequenceDefinition;
 import java.util.List;
 
 /**
- * Chooses what gives a sequence more memory. No remedy deletes accounts, so each also works for a
- * PROTECTED sequence.
+ * Chooses what gives a sequence more memory. Each remedy also works for a PROTECTED sequence.
  *
  * @param freeBytes the part of the memory budget that no group uses
  */
@@ -38,7 +37,12 @@ public record CapacityRemedy(SequenceGrowth growth, long freeBytes, long wallMil
         } else if (rate.firstSettledMillis() == Long.MAX_VALUE && !growth.summarizes()) {
             return HEAP + "; only settled numbers can be summarized, and the sequence has none";
         } else if (statement.isEmpty()) {
-            return HEAP + "; the sequence already summarizes its accounts";
+            boolean mayBeLog = growth.sequence().definition().summarizeAfterSeconds() < DAY_SECONDS;
+            return HEAP
+                    + "; the sequence already summarizes its accounts"
+                    + (mayBeLog
+                            ? ". If it is an event log, nextval audit --forget frees those of its deleted events"
+                            : "");
         } else if (fits(age())) {
             return "summarize old accounts with "
                     + statement

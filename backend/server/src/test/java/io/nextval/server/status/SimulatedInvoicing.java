@@ -5,19 +5,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nextval.server.cluster.CapacityForecast;
 import io.nextval.server.cluster.MemoryReport;
 import io.nextval.server.command.AdoptSlotsCommand;
+import io.nextval.server.command.AdvanceCommand;
 import io.nextval.server.command.AlterSequenceCommand;
 import io.nextval.server.command.Batch;
 import io.nextval.server.command.ClusterVersion;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.CreateSequenceCommand;
 import io.nextval.server.command.EndNumbersCommand;
+import io.nextval.server.command.ForgetNumbersCommand;
 import io.nextval.server.command.NextByNameCommand;
 import io.nextval.server.command.NumberForCommand;
 import io.nextval.server.command.OnCounterCommand;
 import io.nextval.server.command.RegisterClientCommand;
+import io.nextval.server.command.RestoreAccountsCommand;
 import io.nextval.server.command.SetBudgetCommand;
 import io.nextval.server.command.SetClusterVersionCommand;
+import io.nextval.server.command.value.AccountBatch;
+import io.nextval.server.command.value.AccountEntry;
 import io.nextval.server.command.value.CounterChoice;
+import io.nextval.server.command.value.Summary;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.sequences.commands.DueSummaries;
 import io.nextval.server.state.value.Answer;
@@ -32,10 +38,13 @@ import io.nextval.wire.Ticket;
 
 import org.jspecify.annotations.Nullable;
 
+import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.LongFunction;
+import java.util.stream.LongStream;
 
 /** The sequence {@code invoices} in a real state machine, and its forecast, in simulated time. */
 final class SimulatedInvoicing {
@@ -100,6 +109,44 @@ final class SimulatedInvoicing {
                         ticket(), "public", name, false, alter.options(), false, null));
     }
 
+    void forget(long upTo) {
+        succeed(new ForgetNumbersCommand(ticket(), "public", NAME, upTo));
+    }
+
+    /** Skips numbers, and loads accounts for them at once, as a restore does from documents. */
+    void restoreAccounts(int count) {
+        restore(count, number -> AccountEntry.stored(number, "row@key:" + new UUID(1, number)));
+    }
+
+    /**
+     * Loads full summarized ranges, each of which took this long, and of which the last ends now.
+     */
+    void restoreRanges(int count, Duration each) {
+        Summary summary = new Summary(Days.NONE, Days.NONE, 0, null, "");
+        restore(
+                count,
+                i -> {
+                    long last = i * Summary.NUMBERS_MAX;
+                    long end = wallMillis() - (count - i) * each.toMillis();
+                    return AccountEntry.summarized(
+                            last - Summary.NUMBERS_MAX + 1,
+                            last,
+                            1,
+                            end - each.toMillis(),
+                            end,
+                            summary);
+                });
+    }
+
+    private void restore(int count, LongFunction<AccountEntry> entry) {
+        List<AccountEntry> entries = LongStream.rangeClosed(1, count).mapToObj(entry).toList();
+        long last = entries.get(count - 1).last();
+        succeed(new AdvanceCommand(ticket(), "public", NAME, last + 10_000_000, "margin"));
+        for (String packed : new AccountBatch(false, CounterChoice.NONE, entries).pack()) {
+            succeed(new RestoreAccountsCommand(ticket(), "public", NAME, packed));
+        }
+    }
+
     int day() {
         return (int) (logMillis / HALF_DAY_MILLIS / 2);
     }
@@ -119,11 +166,16 @@ final class SimulatedInvoicing {
 
     /** Draws and settles invoices, and lets half a day pass. Returns the first refusal, if any. */
     Answer.@Nullable Rejected work(int invoices) {
+        return work(invoices, Duration.ofMillis(HALF_DAY_MILLIS));
+    }
+
+    /** The same with another time. */
+    Answer.@Nullable Rejected work(int invoices, Duration time) {
         Answer.Rejected refusal = null;
         for (int i = 0; i < invoices && refusal == null; i++) {
             refusal = draw() instanceof Answer.Rejected rejected ? rejected : null;
         }
-        logMillis += HALF_DAY_MILLIS;
+        logMillis += time.toMillis();
         register();
         setBudget(budgetBytes);
         summaries.find(state.sequences().view(), wallMillis()).forEach(this::succeed);

@@ -1,5 +1,6 @@
 package io.nextval.server.state.accounts;
 
+import io.nextval.server.command.value.Summary;
 import io.nextval.server.state.view.Account;
 import io.nextval.server.state.view.AccountRate;
 
@@ -15,6 +16,10 @@ import java.util.Arrays;
  * sequence that is too young for that has its last week instead, without its first day, on which
  * existing documents are usually numbered. Weeks consist of whole days in UTC, so nights and
  * weekends change nothing.
+ *
+ * <p><b>A burst</b> is the draws of the last five minutes, or of the last hour, if they take a
+ * twentieth of the free memory. Fewer say nothing about the coming hours. Restored accounts have
+ * their old times or none, so a restore is no burst.
  */
 public final class AccountRateMeter {
     private static final long DAY_MILLIS = 86_400_000;
@@ -24,6 +29,9 @@ public final class AccountRateMeter {
     private static final int MONTH = 30;
     private static final int SPAN = 9 * WEEK;
     private static final int RANGE_BYTES = AccountBytes.of(rangeOfOne());
+
+    private static final long[] BURST_MILLIS = {300_000, 3_600_000};
+    private static final int BURST_PART = 20;
 
     private final long nowMillis;
     private final long keyBytes;
@@ -35,6 +43,12 @@ public final class AccountRateMeter {
     private final double[] counters = new double[DAYS + 1];
 
     private final double[] ranges = new double[DAYS + 1];
+
+    /** The draws within each of {@link #BURST_MILLIS}. */
+    private final double[] latestDraws = new double[BURST_MILLIS.length];
+
+    /** Whether each counter has forgotten all accounts that are older than 13 weeks. */
+    private boolean forgetsRegularly = true;
 
     private int firstDrawDays;
     private double settledDraws;
@@ -93,9 +107,24 @@ public final class AccountRateMeter {
         if (recent) {
             counters[days] += counterBytes;
         }
+        forgetsRegularly &= recent && accounts.forgotten() != null;
+    }
+
+    private void countLatest(Account account) {
+        boolean isRange = account.summary() != null;
+        long first = account.drawnMillis();
+        long last = isRange ? Math.max(first, account.endedMillis()) : first;
+        for (int i = 0; i < BURST_MILLIS.length && first != 0; i++) {
+            long since = Math.max(first, nowMillis - BURST_MILLIS[i]);
+            if (since <= last) {
+                latestDraws[i] +=
+                        isRange ? account.count() * (last - since + 1.0) / (last - first + 1) : 1;
+            }
+        }
     }
 
     private void count(Account account, int days) {
+        countLatest(account);
         if (account.summary() != null) {
             int lastDays = Math.min(days, daysAgo(account.endedMillis()));
             for (int day = lastDays; day <= Math.min(days, DAYS); day++) {
@@ -119,17 +148,31 @@ public final class AccountRateMeter {
         return (int) Math.max(0, nowMillis / DAY_MILLIS - millis / DAY_MILLIS);
     }
 
-    /** The rate of all accounts that were added. */
-    public AccountRate rate() {
+    /**
+     * The rate of all accounts that were added.
+     *
+     * @param freeBytes the part of the memory budget that no group uses
+     */
+    public AccountRate rate(long freeBytes) {
         double all = Math.max(1, sum(0, DAYS + 1));
         // Summaries hide the size of the settled accounts, but not how many there were.
         double settledEach = settledBytes / Math.max(1, settledDraws);
         double perDay = Math.max(mean(draws), recentWeek() / WEEK);
+        double burstPerDay = 0;
+        for (int i = 0; i < BURST_MILLIS.length; i++) {
+            if (latestDraws[i] * settledEach * BURST_PART >= freeBytes) {
+                burstPerDay = Math.max(burstPerDay, latestDraws[i] * DAY_MILLIS / BURST_MILLIS[i]);
+            }
+        }
+        double rangeBytes =
+                (double) RANGE_BYTES / Summary.NUMBERS_MAX
+                        + (perDay == 0 ? 0 : mean(ranges) / perDay);
         return new AccountRate(
                 perDay,
+                burstPerDay,
                 settledEach * (1 - lastingDraws / all),
                 lastingBytes / all + (perDay == 0 ? 0 : mean(counters) / perDay),
-                perDay == 0 ? 0 : mean(ranges) / perDay,
+                forgetsRegularly ? 0 : rangeBytes,
                 firstSettledMillis,
                 summarizedBytes);
     }

@@ -37,6 +37,11 @@ public record SequenceGrowth(
         return sequence.definition().summarizeAfterSeconds() != 0;
     }
 
+    /** The growth if a burst of the last minutes goes on; the same if there is none. */
+    public SequenceGrowth inBurst() {
+        return new SequenceGrowth(sequence, bytes, wholeBytes, rate.inBurst(), refusal);
+    }
+
     /** Whether it must leave a reserve for the other sequences. */
     public boolean hasDefaultQuota() {
         Quota quota = sequence.sequenceUsage().quota();

@@ -40,6 +40,10 @@ public final class GrowthScanner {
     private static final long FEW_ACCOUNTS = 512;
 
     private static final long MEASURE_MILLIS = 3_600_000;
+
+    /** The time after which a burst, or a hundredth of the free memory, has the rate measured. */
+    private static final long BURST_MEASURE_MILLIS = 60_000;
+
     private static final int YEAR_DAYS = 365;
 
     private static final Comparator<SequenceGrowth> LARGEST_FIRST =
@@ -47,10 +51,15 @@ public final class GrowthScanner {
     private static final Comparator<SequenceGrowth> NEAREST_FIRST =
             Comparator.comparingDouble(GrowthScanner::daysToQuota);
 
-    private record Measured(AccountRate rate, long accounts, long epoch, long wallMillis) {
-        boolean holdsFor(Sequence sequence, long nowMillis) {
+    private record Measured(
+            AccountRate rate, long accounts, long bytes, long epoch, long wallMillis) {
+        boolean holdsFor(Sequence sequence, Room room, long nowMillis) {
+            boolean mayBurst =
+                    rate.burstDrawsPerDay() > 0
+                            || Quotas.bytes(sequence) - bytes > room.freeBytes() / 100;
             return epoch == sequence.epoch()
-                    && Math.abs(nowMillis - wallMillis) < MEASURE_MILLIS
+                    && Math.abs(nowMillis - wallMillis)
+                            < (mayBurst ? BURST_MEASURE_MILLIS : MEASURE_MILLIS)
                     && Math.abs(sequence.accountCount() - accounts) < accounts / 4;
         }
     }
@@ -83,7 +92,8 @@ public final class GrowthScanner {
         double addedInAYear = 0;
         for (Sequence sequence : sequences) {
             if (Quotas.bytes(sequence) > 0) {
-                SequenceGrowth growth = growth(sequence, rate(sequence, wallMillis, next), room);
+                SequenceGrowth growth =
+                        growth(sequence, rate(sequence, room, wallMillis, next), room);
                 addedInAYear += growth.bytesAdded(YEAR_DAYS);
                 offer(largest, growth, LARGEST_FIRST);
                 if (Double.isFinite(daysToQuota(growth))) {
@@ -115,22 +125,27 @@ public final class GrowthScanner {
         }
     }
 
-    private AccountRate rate(Sequence sequence, long wallMillis, Map<Long, Measured> next) {
+    private AccountRate rate(
+            Sequence sequence, Room room, long wallMillis, Map<Long, Measured> next) {
         long accounts = sequence.accountCount();
         if (accounts <= FEW_ACCOUNTS) {
-            return accounts == 0 ? AccountRate.NONE : measure(sequence, wallMillis);
+            return accounts == 0 ? AccountRate.NONE : measure(sequence, room, wallMillis);
         }
         Measured known = measured.get(sequence.id());
-        if (known == null || !known.holdsFor(sequence, wallMillis)) {
+        if (known == null || !known.holdsFor(sequence, room, wallMillis)) {
             known =
                     new Measured(
-                            measure(sequence, wallMillis), accounts, sequence.epoch(), wallMillis);
+                            measure(sequence, room, wallMillis),
+                            accounts,
+                            Quotas.bytes(sequence),
+                            sequence.epoch(),
+                            wallMillis);
         }
         next.put(sequence.id(), known);
         return known.rate();
     }
 
-    private static AccountRate measure(Sequence sequence, long wallMillis) {
+    private static AccountRate measure(Sequence sequence, Room room, long wallMillis) {
         AccountRateMeter meter = new AccountRateMeter(wallMillis, Quotas.keyBytes(sequence));
         Counters counters = sequence.counters();
         Accounts own = sequence.accounts();
@@ -146,7 +161,7 @@ public final class GrowthScanner {
         } else if (own != null) {
             meter.add(own, 0);
         }
-        return meter.rate();
+        return meter.rate(room.freeBytes());
     }
 
     private static SequenceGrowth growth(Sequence sequence, AccountRate rate, Room room) {
