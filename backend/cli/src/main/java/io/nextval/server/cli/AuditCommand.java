@@ -164,6 +164,19 @@ final class AuditCommand implements Callable<Integer> {
                     "What precedes a row's id in the keys of summarized numbers, as in invoice.code@shop, if no account shows it any more. Repeatable.")
     private List<String> keyPrefixes = new ArrayList<>();
 
+    @Option(
+            names = "--purged-up-to",
+            paramLabel = "N",
+            description =
+                    "In an event log, any event up to number N may have been deleted, and no later one. Default: the oldest events of each table, as far as the rows prove that.")
+    private @Nullable Long purgedUpTo;
+
+    @Option(
+            names = "--forget",
+            description =
+                    "If the audit of an event log passes, delete the accounts of the deleted events that precede all remaining ones. Requires the owner of the sequence.")
+    private boolean forgets;
+
     AuditCommand(Streams streams, Map<String, String> environment) {
         this.streams = streams;
         this.environment = environment;
@@ -191,7 +204,13 @@ final class AuditCommand implements Callable<Integer> {
                             .of(name);
             checkOutput(given.sources());
             SequenceDefinition definition = definition(cluster, name);
-            if (!series.isEmpty() && definition.numbering().series()) {
+            if ((forgets || purgedUpTo != null) && !given.areEventsOf(definition)) {
+                throw DatabaseOptions.usage(
+                        "--forget and --purged-up-to need the tables of an event log, with event-log = true, and an ascending sequence without periods");
+            } else if (forgets && (from != null || to != null)) {
+                throw DatabaseOptions.usage(
+                        "--forget needs an audit of the whole log; omit --from and --to");
+            } else if (!series.isEmpty() && definition.numbering().series()) {
                 requireSeries(cluster, name);
             }
             try (Audit audit =
@@ -206,10 +225,13 @@ final class AuditCommand implements Callable<Integer> {
                         audit.run(
                                 zone == null ? given : given.inZone(zone),
                                 new KeyOptions(ignoreKeys, keyPrefixes),
-                                acceptsOutsideNumbers);
+                                acceptsOutsideNumbers,
+                                purgedUpTo);
                 write(report, audit.now());
                 if (!report.passed()) {
                     streams.warn("nextval: " + report.findings());
+                } else if (forgets) {
+                    forget(audit);
                 }
                 return report.passed() ? 0 : StartupException.EXIT_FAILURE;
             }
@@ -217,6 +239,24 @@ final class AuditCommand implements Callable<Integer> {
             throw new StartupException(
                     StartupException.EXIT_FAILURE,
                     "the audit is incomplete: " + e.getMessage() + " (" + e.getSQLState() + ")",
+                    e);
+        }
+    }
+
+    private void forget(Audit audit) {
+        try {
+            Long upTo = audit.forget();
+            streams.warn(
+                    upTo == null
+                            ? "nextval: nothing was forgotten, because no deleted event with an account precedes the remaining ones"
+                            : "nextval: the accounts up to number "
+                                    + upTo
+                                    + " are forgotten, except for a summarized range that reaches further");
+        } catch (SQLException e) {
+            throw new StartupException(
+                    StartupException.EXIT_FAILURE,
+                    "the audit has passed, but --forget has failed: %s (%s). It requires the owner of the sequence, and NO PROTECTED"
+                            .formatted(e.getMessage(), e.getSQLState()),
                     e);
         }
     }

@@ -62,14 +62,17 @@ record RecoveredMargins(PositionSources sources, Map<Integer, Instant> ends, Ins
         boolean hasDocuments = sources.documents().has(name);
         Margin margin =
                 hasDocuments
-                        ? rule.afterDocuments(name, known)
+                        ? sources.afterDocuments(name, known)
                         : rule.of(name, known, ids == null ? null : ids.valuesLeft());
         missing.check(name, known, margin, ids != null);
         // The merge of the documents adds their margin later.
         PositionRule move =
                 new PositionRule(sequence.definition(), hasDocuments ? 0 : margin.values());
         return new Decision(
-                margin, rule.withoutEvidence(name, known), ids, move.recovered(last, called));
+                margin,
+                sources.withoutEvidence(name, known, margin),
+                ids,
+                move.recovered(last, called));
     }
 
     private @Nullable IdEvidence ids(

@@ -181,8 +181,8 @@ final class RestoredSequence implements Closeable {
         MarginRule.Known known = known(now);
         MarginRule margins = sources.margins();
         if (documents.has(name)) {
-            margin = margins.afterDocuments(name, known);
-            marginWithoutEvidence = margins.withoutEvidence(name, known);
+            margin = sources.afterDocuments(name, known);
+            marginWithoutEvidence = sources.withoutEvidence(name, known, margin);
         } else if (positions.margin().isExact() && ids == null && !isNew) {
             margin = margins.ofExactDump(name, known);
             marginWithoutEvidence = margin.values();

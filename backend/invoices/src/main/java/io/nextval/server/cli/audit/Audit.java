@@ -1,6 +1,7 @@
 package io.nextval.server.cli.audit;
 
 import io.nextval.jdbc.connection.NextvalConnection;
+import io.nextval.rules.SqlQuotes;
 import io.nextval.server.auditreport.AuditReport;
 import io.nextval.server.auditreport.ReportOrigin;
 import io.nextval.server.auditreport.ReportScope;
@@ -62,6 +63,7 @@ public final class Audit implements Closeable {
     private final AuditReport report;
     private final DocumentJoin join;
     private final Documents documents = new Documents();
+    private @Nullable DeletedEvents deleted;
     private long rows;
     private long accounts;
 
@@ -126,11 +128,16 @@ public final class Audit implements Closeable {
      * nothing.
      *
      * @param acceptsOutside whether the rows outside {@code where} have numbers of their own
+     * @param purgedUpTo how far an event log may have been purged; null if the user has not said
      */
     public AuditReport run(
-            DocumentSources.Given given, KeyOptions keyOptions, boolean acceptsOutside)
+            DocumentSources.Given given,
+            KeyOptions keyOptions,
+            boolean acceptsOutside,
+            @Nullable Long purgedUpTo)
             throws SQLException, IOException {
         long beganMillis = now().toEpochMilli();
+        Long settledBefore = given.areEventsOf(definition) ? settled() : null;
         SourceProofs proofs = new SourceProofs();
         List<DocumentSource> sources = new ArrayList<>();
         for (DocumentSource source : given.sources()) {
@@ -159,6 +166,9 @@ public final class Audit implements Closeable {
         }
         TableRows tableRows = new TableRows(documents.unnumbered());
         KeyComparison keys = new KeyComparison(tableRows, known, keyOptions);
+        if (settledBefore != null) {
+            deleted = new DeletedEvents(documents.unnumbered(), settledBefore, purgedUpTo);
+        }
         Comparison comparison =
                 new Comparison(
                         report,
@@ -168,6 +178,7 @@ public final class Audit implements Closeable {
                         keys,
                         tableRows,
                         waiting,
+                        deleted,
                         beganMillis,
                         openLimit.toMillis());
         OldNumbers old =
@@ -178,7 +189,8 @@ public final class Audit implements Closeable {
                         definition,
                         reader,
                         first,
-                        documents.unnumbered());
+                        documents.unnumbered(),
+                        comparison::mayBePurged);
         try (RowFilter filter = new RowFilter(comparison, old, first, known)) {
             documents.resolve(known, filter);
             visit(old, !sources.isEmpty());
@@ -190,6 +202,9 @@ public final class Audit implements Closeable {
             tableRows.addRepeatedOutside(cluster, definition, scope, report);
         }
         keys.addUnchecked(report);
+        if (deleted != null) {
+            deleted.describe(join, report);
+        }
         if (!sources.isEmpty()) {
             comparison.describe(
                     sources.stream().map(DocumentSource::name).collect(Collectors.joining(", ")),
@@ -207,6 +222,34 @@ public final class Audit implements Closeable {
             report.note("Accounts that were deleted with forget() are not reported.");
         }
         return report;
+    }
+
+    /**
+     * Deletes the accounts that an event log no longer needs, if {@link #run} has passed.
+     *
+     * @return the last of their numbers; null if there are none
+     */
+    public @Nullable Long forget() throws SQLException {
+        Long upTo = deleted != null && report.passed() ? deleted.lastNeedless() : null;
+        if (upTo != null) {
+            try (Statement statement = cluster.createStatement()) {
+                statement.execute("SELECT forget(" + sequenceLiteral() + ", " + upTo + ")");
+            }
+        }
+        return upTo;
+    }
+
+    private String sequenceLiteral() {
+        return SqlQuotes.literal(scope.sequence().toSql());
+    }
+
+    private long settled() throws SQLException {
+        try (Statement statement = cluster.createStatement();
+                ResultSet row =
+                        statement.executeQuery("SELECT settled(" + sequenceLiteral() + ")")) {
+            row.next();
+            return Objects.requireNonNullElse(row.getObject(1, Long.class), Long.MIN_VALUE);
+        }
     }
 
     /**

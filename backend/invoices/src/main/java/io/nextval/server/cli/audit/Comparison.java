@@ -6,6 +6,7 @@ import io.nextval.server.auditreport.ReportScope;
 import io.nextval.server.auditreport.ReportedAccount;
 import io.nextval.server.cli.documents.DocumentJoin;
 import io.nextval.server.cli.documents.NumberedDocument;
+import io.nextval.server.cli.documents.Takeover;
 import io.nextval.server.cli.documents.ranges.SummarizedRange;
 import io.nextval.server.cli.documents.source.Documents;
 import io.nextval.server.instruments.LogText;
@@ -39,6 +40,9 @@ final class Comparison implements Documents.Sink, DocumentJoin.Visitor {
     private final WaitingRows waiting;
     private final KeyComparison keyComparison;
 
+    /** Null unless the documents are the events of a log. */
+    private final @Nullable DeletedEvents deleted;
+
     private final long beganMillis;
     private final OpenNumbers open;
     private final NotCompared notCompared;
@@ -66,6 +70,7 @@ final class Comparison implements Documents.Sink, DocumentJoin.Visitor {
             KeyComparison keyComparison,
             TableRows tableRows,
             WaitingRows waiting,
+            @Nullable DeletedEvents deleted,
             long beganMillis,
             long openLimitMillis) {
         this.report = report;
@@ -75,6 +80,7 @@ final class Comparison implements Documents.Sink, DocumentJoin.Visitor {
         this.keyComparison = keyComparison;
         this.tableRows = tableRows;
         this.waiting = waiting;
+        this.deleted = deleted;
         this.beganMillis = beganMillis;
         open = new OpenNumbers(report, beganMillis, openLimitMillis);
         notCompared = new NotCompared(scope.numbering());
@@ -85,6 +91,9 @@ final class Comparison implements Documents.Sink, DocumentJoin.Visitor {
     public void document(NumberedDocument document) {
         if (scope.includesCounter(document.series(), join.period(document))) {
             join.add(document);
+            if (deleted != null) {
+                deleted.add(document);
+            }
         } else if (document.dateContradictsText()
                 && scope.includes(document.statedDay())
                 && scope.includesCounter(document.series(), Days.NONE)) {
@@ -122,7 +131,11 @@ final class Comparison implements Documents.Sink, DocumentJoin.Visitor {
         open.pass(account);
 
         if (account.summary() != null) {
-            compare(range(account));
+            if (deleted != null && deleted.excusesAll(account)) {
+                report.add(account);
+            } else {
+                compare(range(account));
+            }
             range = null;
             return;
         }
@@ -133,7 +146,8 @@ final class Comparison implements Documents.Sink, DocumentJoin.Visitor {
         String awaitedBy = hasDocument ? null : waiting.rowOf(account);
         if (account.state() == Account.State.SETTLED
                 && !hasDocument
-                && account.endedMillis() < beganMillis) {
+                && account.endedMillis() < beganMillis
+                && (awaitedBy != null || !excuses(account.number(), account))) {
             add(
                     NO_DOCUMENT,
                     account,
@@ -155,6 +169,15 @@ final class Comparison implements Documents.Sink, DocumentJoin.Visitor {
         }
     }
 
+    /** Takes a settled number without a document, and returns whether an event log may lack it. */
+    boolean excuses(long number, ReportedAccount account) {
+        return deleted != null && deleted.excuses(number, account.endedMillis() >= beganMillis);
+    }
+
+    boolean mayBePurged(long number) {
+        return deleted != null && deleted.isAmongOldest(number);
+    }
+
     private SummarizedRange range(ReportedAccount account) {
         if (range == null) {
             range = new SummarizedRange(scope.numbering(), account);
@@ -170,8 +193,9 @@ final class Comparison implements Documents.Sink, DocumentJoin.Visitor {
                                 document ->
                                         document.statedDay() != Days.NONE
                                                 && scope.includes(document.statedDay()))) {
-            new RangeComparison(
-                            this, keyComparison, tableRows, report, scope, summarized, beganMillis)
+            // In an event log, the number tells whether it was settled before the audit began.
+            boolean recent = deleted == null && summarized.account().endedMillis() >= beganMillis;
+            new RangeComparison(this, keyComparison, tableRows, report, scope, summarized, recent)
                     .run();
         } else {
             report.add(summarized.account());
@@ -261,6 +285,11 @@ final class Comparison implements Documents.Sink, DocumentJoin.Visitor {
         keys += keyCompared ? 1 : 0;
         notCompared.add(document, account, keyCompared);
         if (account.state() == Account.State.SKIPPED) {
+            if (deleted != null
+                    && Takeover.coversLostNumbers(account.reason())
+                    && deleted.excusesLackOfAccount(document)) {
+                return;
+            }
             add(
                     NO_ACCOUNT,
                     document,

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.function.LongPredicate;
 
 /**
  * Keeps the rows that an earlier system has numbered away from the comparison, and checks that
@@ -47,6 +48,7 @@ final class OldNumbers implements DocumentJoin.Visitor {
     private final AccountReader reader;
     private final FirstAccounts firstAccounts;
     private final boolean hasTables;
+    private final LongPredicate mayBePurged;
     private final RecordedTakeovers recorded;
     private final Examples rows = new Examples();
     private final Examples gaps = new Examples();
@@ -90,13 +92,15 @@ final class OldNumbers implements DocumentJoin.Visitor {
             SequenceDefinition definition,
             AccountReader reader,
             FirstAccounts firstAccounts,
-            List<UnnumberedRows> tables) {
+            List<UnnumberedRows> tables,
+            LongPredicate mayBePurged) {
         this.to = to;
         this.report = report;
         this.scope = scope;
         this.definition = definition;
         this.reader = reader;
         this.firstAccounts = firstAccounts;
+        this.mayBePurged = mayBePurged;
         this.hasTables = !tables.isEmpty();
         this.recorded = new RecordedTakeovers(tables);
     }
@@ -290,7 +294,9 @@ final class OldNumbers implements DocumentJoin.Visitor {
      */
     private void requireRow(Counter counter, long seam, int day) {
         NumberedDocument last = counter.lastOld;
-        if (!hasTables || (last != null && !isBefore(last.number(), seam))) {
+        if (!hasTables
+                || mayBePurged.test(seam)
+                || (last != null && !isBefore(last.number(), seam))) {
             return;
         }
         String code =

@@ -52,6 +52,9 @@ final class RangeComparison {
     /** Whether a missing or wrong document of this range already fails the audit. */
     private boolean hasFailed;
 
+    /** Whether an event log lacks some numbers of this range with good reason. */
+    private boolean isPartlyPurged;
+
     RangeComparison(
             Comparison comparison,
             KeyComparison keys,
@@ -59,7 +62,7 @@ final class RangeComparison {
             AuditReport report,
             ReportScope scope,
             SummarizedRange range,
-            long beganMillis) {
+            boolean recent) {
         this.comparison = comparison;
         this.keys = keys;
         this.tableRows = tableRows;
@@ -71,7 +74,7 @@ final class RangeComparison {
         dates = range.compareDates();
         overlaps = scope.includes(account);
         cut = scope.cuts(account);
-        recent = account.endedMillis() >= beganMillis;
+        this.recent = recent;
     }
 
     void run() {
@@ -199,7 +202,11 @@ final class RangeComparison {
         int firstUndecided = -1;
         for (int i = 0; i <= range.size(); i++) {
             boolean isUndecided = false;
-            if (i < range.size() && range.document(i) == null && scope.includes(dates.day(i))) {
+            boolean isMissing =
+                    i < range.size() && range.document(i) == null && scope.includes(dates.day(i));
+            if (isMissing && comparison.excuses(range.number(i), account)) {
+                isPartlyPurged = true;
+            } else if (isMissing) {
                 hasFailed = true;
                 isUndecided =
                         recent
@@ -320,11 +327,13 @@ final class RangeComparison {
             }
             case INCOMPLETE -> {
                 report.summaries().add(Uncompared.KEYS_OF_MISSING, account);
-                addUndecided(
-                        "keys not compared",
-                        "the digest needs documents that are missing, and lie outside the scope; "
-                                + howToWiden()
-                                + ", or add --ignore-keys");
+                if (!isPartlyPurged) {
+                    addUndecided(
+                            "keys not compared",
+                            "the digest needs documents that are missing, and lie outside the scope; "
+                                    + howToWiden()
+                                    + ", or add --ignore-keys");
+                }
             }
             case DRAWN_WITHOUT_KEYS -> checkUnknownKeys();
         }

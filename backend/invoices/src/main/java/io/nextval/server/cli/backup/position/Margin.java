@@ -17,6 +17,7 @@ public record Margin(long values, Basis basis, String calculation, boolean isNar
         CHOICE,
         DISTANCE,
         RATE,
-        COLUMN
+        COLUMN,
+        ELAPSED_TIME
     }
 }

@@ -46,6 +46,9 @@ public record MarginRule(
     /** Allows for a load that has grown since the position was recorded. */
     private static final int FACTOR = 10;
 
+    /** No cluster numbers as many rows in a second. */
+    private static final long EVENTS_PER_SECOND_MAX = 1_000_000;
+
     private static final Duration CLOCK_SKEW_MAX = Duration.ofMinutes(10);
 
     /**
@@ -135,6 +138,39 @@ public record MarginRule(
         }
         requireKnownAge(known.age());
         return byDefault(known.withoutLeast());
+    }
+
+    /**
+     * Returns the margin of an event log. Its newest events may have been deleted, and its recorded
+     * rate shows no later burst, so it skips more than any cluster can have issued since.
+     *
+     * @param room how many values still fit into the columns that store its numbers
+     * @throws StartupException if the default does not fit easily, or the age is negative
+     */
+    public Margin afterEvents(QualifiedName name, Known known, long room) {
+        long values = DISTANCE + EVENTS_PER_SECOND_MAX * Math.max(0, known.age().toSeconds());
+        String calculation =
+                String.format(
+                        Locale.ROOT,
+                        "%,d: ten million, and a million for each second since the last known position",
+                        values);
+        Long given = chosenFor.get(name);
+        if (given != null) {
+            return new Margin(given, Margin.Basis.CHOICE, calculation, given < values);
+        }
+        requireKnownAge(known.age());
+        long left = Math.min(room, known.valuesLeft());
+        if (values > left / SHARES_OF_RANGE) {
+            throw new StartupException(
+                    StartupException.EXIT_FAILURE,
+                    String.format(
+                            Locale.ROOT,
+                            "nothing was written: the event log %s must skip %,d values, because its newest events may have been deleted, but its number columns or its range have only %,d left. Change the columns to bigint, or add --margin %1$s=N with more than the log may have issued",
+                            name.toSql(),
+                            values,
+                            left));
+        }
+        return new Margin(values, Margin.Basis.ELAPSED_TIME, calculation, false);
     }
 
     private static Margin chosen(long values, Known known, boolean mayHaveIssuedMore) {

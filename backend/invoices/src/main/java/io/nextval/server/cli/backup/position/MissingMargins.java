@@ -41,6 +41,7 @@ public final class MissingMargins {
         long left = known.valuesLeft();
         if (margin.basis() == Margin.Basis.EVIDENCE
                 || margin.basis() == Margin.Basis.CHOICE
+                || margin.basis() == Margin.Basis.ELAPSED_TIME
                 || left == 0) {
             return;
         }

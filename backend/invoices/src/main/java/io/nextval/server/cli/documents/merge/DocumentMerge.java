@@ -14,6 +14,7 @@ import io.nextval.server.cli.documents.Doubt;
 import io.nextval.server.cli.documents.FirstAccounts;
 import io.nextval.server.cli.documents.KnownNames;
 import io.nextval.server.cli.documents.NumberedDocument;
+import io.nextval.server.cli.documents.OldestEvents;
 import io.nextval.server.cli.documents.Purpose;
 import io.nextval.server.cli.documents.Takeover;
 import io.nextval.server.cli.documents.source.DocumentSources;
@@ -58,6 +59,9 @@ import java.util.Set;
  * whether the documents can be trusted that far. A reconciliation moves no counter, since clients
  * may draw meanwhile; it refuses a number that lies ahead. A summarized number counts as settled,
  * and its document adds neither an account nor a key.
+ *
+ * <p>The rows of an event log only raise its position, and a margin covers the deleted ones. So a
+ * missing event is no doubt. Readers follow {@code settled}, so no event waits to be announced.
  */
 public final class DocumentMerge implements RecordSink, Closeable {
 
@@ -78,6 +82,10 @@ public final class DocumentMerge implements RecordSink, Closeable {
     private final MergeSummary summary = new MergeSummary();
     private final FirstAccounts firstAccounts;
     private final Announcements announcements;
+    private final EventRanges events;
+
+    /** Null unless the documents are the events of a log. */
+    private @Nullable OldestEvents oldest;
 
     /**
      * @param reason what the accounts record for numbers that are on no document
@@ -104,6 +112,11 @@ public final class DocumentMerge implements RecordSink, Closeable {
         this.objections = new Objections(name);
         this.firstAccounts = new FirstAccounts(definition);
         this.announcements = new Announcements(name, firstAccounts, known);
+        this.events =
+                new EventRanges(
+                        definition.increment(),
+                        nowMillis,
+                        range -> added.add(CounterChoice.NONE, range));
     }
 
     /** Takes a record. Its positions must be exact, without a margin. */
@@ -170,9 +183,11 @@ public final class DocumentMerge implements RecordSink, Closeable {
             DocumentSources.Given given, PositionRule rule, long beyond, boolean lostRows)
             throws IOException {
         summary.lostRows = lostRows;
+        summary.isEventLog = given.areEventsOf(definition);
+        oldest = summary.isEventLog ? new OldestEvents(given.eventTables().size()) : null;
         try (Documents documents = new Documents(lostRows)) {
             documents.read(given, definition, purpose, () -> {});
-            OldRows old = new OldRows(firstAccounts, definition, moves, join::add);
+            OldRows old = new OldRows(firstAccounts, definition, moves, this::add);
             documents.resolve(known, old);
             accounts.flush();
             announcements.survey(documents.unnumbered(), given.sources().size(), join);
@@ -190,11 +205,10 @@ public final class DocumentMerge implements RecordSink, Closeable {
         }
         Merger merger = new Merger(rule);
         join.visit(merger);
-        merger.unreached
-                .values()
-                .forEach(
-                        document ->
-                                merger.conflict(document, Objections.liesAhead(name, document)));
+        events.end();
+        for (NumberedDocument ahead : merger.unreached.values()) {
+            merger.conflict(ahead, Objections.liesAhead(name, ahead, summary.isEventLog));
+        }
         summary.newKeys = keys.merge(added::add, objections);
         if (summary.newCounters > 0) {
             summary.newSeries =
@@ -205,11 +219,21 @@ public final class DocumentMerge implements RecordSink, Closeable {
                             .toList();
             ContinuationRule.similar(counters.keySet(), known::hasSeries).forEach(objections::add);
         }
+        // Empty tables say nothing about the position, whatever the user accepts.
+        boolean isBlind =
+                moves
+                        && summary.documents == 0
+                        && !summary.hasExports
+                        && !numbering.hasCounters()
+                        && beyond == 0;
+        Set<Acceptance> accepted = isBlind ? Set.of() : given.accepted();
         if (moves) {
-            counters.forEach(
-                    (choice, counter) -> merger.judge(choice, counter, given.accepted(), beyond));
+            counters.forEach((choice, counter) -> merger.judge(choice, counter, accepted, beyond));
         }
-        objections.requireNone(given.accepted(), purpose);
+        if (isBlind) {
+            objections.suggestLostRows();
+        }
+        objections.requireNone(accepted, purpose);
         summary.remarks.addAll(join.remarks());
         summary.remarks.addAll(objections.lines());
         summary.acceptedDoubts = objections.summary();
@@ -217,6 +241,13 @@ public final class DocumentMerge implements RecordSink, Closeable {
         summary.margin = rule.margin();
         summary.announcements = announcements.conclude();
         return summary;
+    }
+
+    private void add(NumberedDocument document) {
+        join.add(document);
+        if (oldest != null) {
+            oldest.add(document);
+        }
     }
 
     private final class Merger implements DocumentJoin.Visitor {
@@ -240,13 +271,14 @@ public final class DocumentMerge implements RecordSink, Closeable {
         public void account(ReportedAccount account, boolean hasDocument) {
             CounterFacts counter =
                     requireNonNull(counters.get(choice(account.series(), account.period())));
+            events.end();
             counter.hasVoid |= account.state() == Account.State.VOID;
             if (account.state() == Account.State.OPEN) {
                 if (hasDocument
                         || !announcements.isAwaited(
                                 account, counter.lastDocument != null, summary.withoutNumber)) {
                     counter.lastInUse = account.number();
-                    summary.stillOpen += hasDocument ? 0 : 1;
+                    summary.stillOpen += hasDocument || settlesAsPurged(account) ? 0 : 1;
                 }
             } else if (account.state() == Account.State.SETTLED) {
                 counter.lastInUse = account.number();
@@ -256,9 +288,26 @@ public final class DocumentMerge implements RecordSink, Closeable {
                 }
             } else if (account.summary() != null) {
                 counter.lastInUse = account.last();
-                range(counter, account).end(known, objections);
+                if (hasDocument || !summary.isEventLog) {
+                    range(counter, account).end(known, objections);
+                }
                 range = null;
             }
+        }
+
+        /**
+         * Settles an open number whose event was numbered and purged after the records were
+         * written. No row is left that could end it, and it would hold up the readers for good.
+         */
+        private boolean settlesAsPurged(ReportedAccount open) {
+            if (!moves
+                    || oldest == null
+                    || !oldest.precedesSomeTable(open.number())
+                    || NumberedDocument.rowKeyOf(open.key()).isEmpty()) {
+                return false;
+            }
+            added.add(CounterChoice.NONE, AccountEntry.stored(open.number(), open.key()));
+            return true;
         }
 
         private RangeMerge range(CounterFacts counter, ReportedAccount account) {
@@ -313,7 +362,12 @@ public final class DocumentMerge implements RecordSink, Closeable {
             } else {
                 summary.misdated += document.hasOtherDateThan(account) ? 1 : 0;
                 counter.doubtDate(evidence.misdated(document, account));
-                complete(choice, announcements.withAccount(document, account), account);
+                complete(
+                        choice,
+                        summary.isEventLog
+                                ? document
+                                : announcements.withAccount(document, account),
+                        account);
             }
             if (counter != null) {
                 counter.lastDocument = document.number();
@@ -334,7 +388,7 @@ public final class DocumentMerge implements RecordSink, Closeable {
                             : recorded == null
                                     || !CounterPositions.hasPassed(
                                             recorded, document.number(), definition.increment());
-            return isLost && definition.accounts()
+            return isLost && definition.accounts() && !summary.isEventLog
                     ? announcements.withLostAccount(
                             document, recorded == null, rule.isClosed(document.day()))
                     : document;
@@ -386,7 +440,7 @@ public final class DocumentMerge implements RecordSink, Closeable {
                                 && new Grid(number, definition.increment()).has(next);
                 // A cluster appends an account much faster than it cuts one out of a range. So the
                 // range begins at the first gap, or else in judge(), after the last document.
-                if (!ahead || number != next) {
+                if (!ahead || number != next || summary.isEventLog) {
                     skipFrom(choice, counter, fromDocument ? number : next);
                 }
                 if (ahead) {
@@ -395,7 +449,11 @@ public final class DocumentMerge implements RecordSink, Closeable {
                     counter.jump = evidence.early(document);
                 }
             }
-            if (definition.accounts()) {
+            if (summary.isEventLog && document.table() != NumberedDocument.EXPORT) {
+                events.add(document);
+                return;
+            } else if (definition.accounts()) {
+                events.end();
                 added.add(choice, document.entry(document.key(), 0, nowMillis));
             }
             if (!document.key().isEmpty()) {
@@ -418,10 +476,10 @@ public final class DocumentMerge implements RecordSink, Closeable {
                             && counter.recorded == null
                             && firstAccounts.seemsOld(document);
             counter.jump =
-                    counter.jump != null || isOld
+                    counter.jump != null || isOld || summary.isEventLog
                             ? counter.jump
                             : evidence.jump(choice, counter, document, next);
-            if (document.number() != next && !isOld && !summary.lostRows) {
+            if (document.number() != next && !isOld && !summary.mayLackRows()) {
                 announcements.skipped(
                         next, document.number() - definition.increment(), evidence.shown(choice));
             }
@@ -485,7 +543,7 @@ public final class DocumentMerge implements RecordSink, Closeable {
 
         void judge(
                 CounterChoice choice, CounterFacts counter, Set<Acceptance> accepted, long beyond) {
-            Doubt missing = summary.lostRows ? null : evidence.missing(choice, counter);
+            Doubt missing = summary.mayLackRows() ? null : evidence.missing(choice, counter);
             boolean isOpen = missing != null && !Acceptance.covers(accepted, missing);
             boolean isArchived = isOpen && evidence.isArchived(choice, counter, firstDay);
             boolean skips = isArchived || (beyond > 0 && !rule.isClosed(choice.day()));

@@ -33,6 +33,7 @@ public final class MergeSummary {
     boolean hasKeys;
     boolean hasExports;
     boolean lostRows;
+    boolean isEventLog;
     List<Line> announcements = List.of();
     List<String> newSeries = List.of();
     String acceptedDoubts = "";
@@ -65,7 +66,7 @@ public final class MergeSummary {
                 "numbers that stay open, because no document has them: %,d. nextval audit lists them");
         add(
                 lines,
-                settledWithoutDocument,
+                isEventLog ? 0 : settledWithoutDocument,
                 lostRows
                         ? "settled numbers whose documents are lost or archived: %,d"
                         : "warning: check that the missing documents are archived; settled numbers without a document: %,d");
@@ -78,9 +79,14 @@ public final class MergeSummary {
         return lines;
     }
 
+    /** Whether the newest rows may be missing, so that a margin follows the documents. */
+    boolean mayLackRows() {
+        return lostRows || isEventLog;
+    }
+
     /** Whether the documents decide every counter, without a doubt. */
     boolean isProof() {
-        return acceptedDoubts.isEmpty() && archivedCounters == 0;
+        return acceptedDoubts.isEmpty() && archivedCounters == 0 && !isEventLog;
     }
 
     /** What the verdict tells the operator about the sequence, line by line. */
@@ -93,6 +99,10 @@ public final class MergeSummary {
                 "counters of old periods that have no documents, and skip "
                         + String.format(Locale.ROOT, "%,d", margin)
                         + " values: %,d");
+        if (isEventLog) {
+            lines.add(
+                    "  An event log skips a margin, because its newest events may have been deleted. Its readers must pass the skipped numbers; see docs/incidents/restore.md#an-event-log");
+        }
         announcements(Kind.NOTE).forEach(line -> lines.add("  " + line));
         return lines;
     }
@@ -100,7 +110,7 @@ public final class MergeSummary {
     /** What the operator must do, line by line. */
     List<String> actions() {
         List<String> lines = new ArrayList<>();
-        if (later == 0 && hasExports && !lostRows) {
+        if (later == 0 && hasExports && !mayLackRows()) {
             lines.add(
                     "check that the export is current: no document lies beyond the last known position.");
         }

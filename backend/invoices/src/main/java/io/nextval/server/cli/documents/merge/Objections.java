@@ -123,13 +123,14 @@ final class Objections {
                         && !subjects.equals(List.of(Doubt.SOURCES));
         if (mayBeLost) {
             finding +=
-                    ".\nIf the database was restored from a backup, or is a replica, add --lost-rows, and a --margin SEQUENCE=N to skip beyond the documents";
+                    ".\nIf the rows are events that a purge deletes, set event-log = true in their table files"
+                            + ".\nIf the database was restored from a backup, or is a replica, add --lost-rows, and a --margin SEQUENCE=N to skip beyond the documents";
         }
         if (mayBeLost && suggestsLostRows) {
             // Accepting this doubt would repeat the numbers of all rows that are newer than the
             // records.
             return finding
-                    + ".\nIf these documents were deleted on purpose, see docs/reference/documents.md#missing";
+                    + ".\nIf these documents were deleted on purpose, newer ones may be gone too, so they need that margin as well; see docs/reference/documents.md#missing";
         }
         return finding
                 + ".\nOnly if "
@@ -143,7 +144,12 @@ final class Objections {
     }
 
     /** The conflict of a document that a reconciliation would have to move its counter past. */
-    static String liesAhead(QualifiedName name, NumberedDocument ahead) {
+    static String liesAhead(QualifiedName name, NumberedDocument ahead, boolean isEvent) {
+        if (isEvent) {
+            return "lies ahead, so the sequence would issue this number again, and later events may have been deleted. Choose an N far beyond this number and the position of every reader, and first run SELECT advance("
+                    + literal(name.toSql())
+                    + ", N, 'margin of a restore')";
+        }
         return "lies ahead, so the sequence would issue this number again; if it is right, first run SELECT advance("
                 + literal(name.toSql())
                 + ", "

@@ -7,7 +7,9 @@ import io.nextval.numbering.sql.columns.TableDescription;
 import io.nextval.numbering.sql.database.Connections;
 import io.nextval.numbering.sql.database.Connections.Work;
 import io.nextval.numbering.sql.database.QuestionMarks;
+import io.nextval.server.cli.ids.ColumnRange;
 import io.nextval.server.cli.tables.InvoiceTable;
+import io.nextval.server.config.StartupException;
 
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +17,9 @@ import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Consumer;
 
@@ -99,6 +104,35 @@ public final class DescribedTable implements DocumentSource {
                                 }
                             });
                 });
+    }
+
+    /** Reads which values fit into the number column. */
+    ColumnRange readNumberRange() {
+        List<String> type = new ArrayList<>(1);
+        String sql =
+                "SELECT %s FROM %s WHERE 1 = 0".formatted(table.columns().number(), table.name());
+        try {
+            Query.run(
+                    table.database(),
+                    false,
+                    connection -> {
+                        // Every integer column of SQLite has 64 bits.
+                        boolean isSqlite =
+                                connection.getMetaData().getDatabaseProductName().equals("SQLite");
+                        open(connection); // explains a wrong table or column
+                        return new Query.Reading(
+                                sql,
+                                none ->
+                                        type.add(
+                                                isSqlite
+                                                        ? "bigint"
+                                                        : none.getMetaData().getColumnTypeName(1)));
+                    });
+        } catch (IOException e) {
+            throw new StartupException(
+                    StartupException.EXIT_USAGE, "nothing was written: " + e.getMessage(), e);
+        }
+        return ColumnRange.of(name(), type.get(0).toLowerCase(Locale.ROOT));
     }
 
     private SqlTable open(Connection connection) throws SQLException {

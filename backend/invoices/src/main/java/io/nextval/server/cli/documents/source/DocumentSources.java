@@ -4,6 +4,7 @@ import io.nextval.server.cli.documents.Acceptance;
 import io.nextval.server.config.StartupException;
 import io.nextval.sql.model.Identifier;
 import io.nextval.sql.model.QualifiedName;
+import io.nextval.sql.model.SequenceDefinition;
 
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,23 @@ public record DocumentSources(Map<QualifiedName, Given> bySequence) {
         /** The same documents, with a zone for their timestamps; see {@link DocumentColumns}. */
         public Given inZone(String id) {
             return new Given(sources, columns.inZone(id), accepted);
+        }
+
+        /** The described tables, if they are those of an event log; otherwise none. */
+        public List<DescribedTable> eventTables() {
+            return sources.stream()
+                    .filter(DescribedTable.class::isInstance)
+                    .map(DescribedTable.class::cast)
+                    .filter(source -> source.table().isEventLog())
+                    .toList();
+        }
+
+        /** Whether these are the events of a log whose lowest numbers are the oldest. */
+        public boolean areEventsOf(SequenceDefinition sequence) {
+            return !eventTables().isEmpty()
+                    && sequence.accounts()
+                    && sequence.increment() > 0
+                    && !sequence.numbering().hasCounters();
         }
     }
 

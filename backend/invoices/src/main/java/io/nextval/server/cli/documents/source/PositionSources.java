@@ -1,12 +1,16 @@
 package io.nextval.server.cli.documents.source;
 
+import io.nextval.server.cli.backup.position.Margin;
 import io.nextval.server.cli.backup.position.MarginRule;
+import io.nextval.server.cli.ids.ColumnRange;
 import io.nextval.server.cli.ids.IdColumns;
 import io.nextval.server.config.StartupException;
 import io.nextval.sql.model.QualifiedName;
 
 import org.jspecify.annotations.Nullable;
 
+import java.math.BigInteger;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -20,6 +24,33 @@ public record PositionSources(
     /** The id columns, if they include those of this sequence. */
     public @Nullable IdColumns idsOf(QualifiedName name) {
         return ids != null && ids.has(name) ? ids : null;
+    }
+
+    /** Returns the margin of a sequence whose documents are given. */
+    public Margin afterDocuments(QualifiedName name, MarginRule.Known known) {
+        List<DescribedTable> log = documents.of(name).eventTables();
+        if (log.isEmpty()) {
+            return margins.afterDocuments(name, known);
+        }
+        long room = log.stream().mapToLong(table -> room(table, known)).min().orElseThrow();
+        return margins.afterEvents(name, known, room);
+    }
+
+    private static long room(DescribedTable table, MarginRule.Known known) {
+        ColumnRange column = table.readNumberRange();
+        long increment = known.definition().increment();
+        return (increment > 0 ? column.greatest() : column.least())
+                .subtract(BigInteger.valueOf(known.position()))
+                .divide(BigInteger.valueOf(increment))
+                .min(BigInteger.valueOf(Long.MAX_VALUE))
+                .longValue();
+    }
+
+    /** The margin of the counters for which the documents of a sequence are no evidence. */
+    public long withoutEvidence(QualifiedName name, MarginRule.Known known, Margin afterDocuments) {
+        return documents.of(name).eventTables().isEmpty()
+                ? margins.withoutEvidence(name, known)
+                : afterDocuments.values();
     }
 
     /**

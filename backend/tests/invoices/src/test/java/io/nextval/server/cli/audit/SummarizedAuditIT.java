@@ -531,7 +531,8 @@ final class SummarizedAuditIT {
                                     DocumentColumns.USUAL,
                                     Set.of()),
                             KeyOptions.USUAL,
-                            false);
+                            false,
+                            null);
             StringWriter text = new StringWriter();
             report.write(ReportFormat.TEXT, audit.now(), text);
             return text.toString();

@@ -1,0 +1,122 @@
+package io.nextval.server.cli.audit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.nextval.server.cli.documents.Takeover;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** {@code nextval audit} on an event log whose oldest events are deleted. */
+@Timeout(120)
+final class PurgedLogAuditIT extends EventLogDrill {
+    private static final String HOLE = "settled number without a document +%d ";
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void checksWhatRemainsAfterPurgesAtDifferentTimes(boolean summarized) throws Exception {
+        addInTurns(4);
+        if (summarized) {
+            summarize();
+        }
+        purge(ORDERS, 22);
+        assertThat(drill.audit(0)).contains("Not compared: 12 deleted events");
+        purge(PAYMENTS, 7);
+        assertThat(drill.audit(0)).contains("Not compared: 14 deleted events");
+
+        db(PAYMENTS, "UPDATE outbox SET num = 33 WHERE num = 28");
+        db(PAYMENTS, "DELETE FROM outbox WHERE num = 40");
+        assertThat(drill.audit(1))
+                .contains("discrepancies: 3.", "has number 33 too")
+                .containsPattern(HOLE.formatted(28))
+                .containsPattern(HOLE.formatted(40));
+    }
+
+    @Test
+    void invoicesStillNeedTheirOldestRows() throws Exception {
+        addInTurns(1);
+        purge(ORDERS, 1);
+        describe(false);
+        assertThat(drill.audit(1)).containsPattern(HOLE.formatted(1));
+        assertThat(drill.audit(2, "--purged-up-to=1")).contains("event-log = true");
+    }
+
+    @Test
+    void aHoleBeforeTheFirstEventOfAnotherTableIsADoubtUntilTheUserResolvesIt() throws Exception {
+        addInTurns(3);
+        purge(ORDERS, 22);
+        db(PAYMENTS, "DELETE FROM outbox WHERE num = 17");
+
+        assertThat(drill.audit(1))
+                .contains("purged or lost", "do not rule out a hole", "--purged-up-to");
+        assertThat(drill.audit(1, "--purged-up-to=21")).containsPattern(HOLE.formatted(22));
+        drill.audit(0, "--purged-up-to=22");
+    }
+
+    @Test
+    void anEmptyTableExcusesNeitherAHoleNorTheNewestEventsOfAnother() throws Exception {
+        addInTurns(2);
+        purge(ORDERS, 20);
+        drill.audit(0);
+
+        db(PAYMENTS, "DELETE FROM outbox WHERE num = 20");
+        assertThat(drill.audit(1)).contains("they include the newest events");
+        add(PAYMENTS, 1);
+        assertThat(drill.audit(1)).contains("do not rule out a hole");
+    }
+
+    @Test
+    void findsThatADatabaseWasLeftOut() throws Exception {
+        addInTurns(2);
+        purge(ORDERS, 12);
+        purge(PAYMENTS, 12);
+        assertThat(drill.runWith(1, "audit", "--table-file=" + drill.file(ORDERS), "--forget"))
+                .containsPattern(HOLE.formatted(16));
+        assertThat(drill.accounts()).hasSize(20);
+    }
+
+    @Test
+    void theRowsFromBeforeTheTakeoverMayBePurgedToo() throws Exception {
+        db(ORDERS, "INSERT INTO outbox (token, num) VALUES (NULL, 1), (NULL, 2)");
+        drill.sql("SELECT advance('events', 2, '" + Takeover.REASON + "')");
+        addInTurns(1);
+        purge(ORDERS, 3);
+        drill.audit(0);
+    }
+
+    @Test
+    void forgetsOnlyWhatPrecedesEveryRemainingEventAndKeepsWhatReadersNeed() throws Exception {
+        add(ORDERS, 3);
+        drill.sql("SELECT void('events', " + ask("SELECT nextval('events')") + ", 'lost')");
+        add(PAYMENTS, 2);
+        add(ORDERS, 3);
+        summarize();
+        purge(ORDERS, 7);
+        drill.sql("ALTER SEQUENCE events PROTECTED");
+        String refusal = drill.audit(1, "--forget");
+        drill.sql("ALTER SEQUENCE events NO PROTECTED");
+        assertThat(refusal).contains("the audit has passed", "NO PROTECTED");
+
+        drill.audit(0, "--forget");
+
+        assertThat(drill.accounts()).containsExactly("4|void|", "5|summarized|");
+        drill.audit(0);
+        assertThat(nextEvent()).isEqualTo(10);
+    }
+
+    @Test
+    void emptyTablesAloneMakeItForgetNothing() throws Exception {
+        addInTurns(1);
+        both("DELETE FROM outbox");
+        assertThat(drill.audit(0, "--forget")).contains("No table has an event left.");
+        assertThat(drill.accounts()).hasSize(10);
+
+        drill.audit(0, "--forget", "--purged-up-to=10");
+
+        assertThat(drill.accounts()).isEmpty();
+        assertThat(ask("SELECT settled('events')")).isEqualTo(10);
+        assertThat(nextEvent()).isEqualTo(11);
+    }
+}
