@@ -24,6 +24,7 @@ import java.util.UUID;
  * simulated time. It draws a tenth of the 2,000 events a second for which the ages are chosen.
  */
 @Tag("thorough")
+@Tag("nightly")
 @Timeout(120)
 final class EventLogMemoryTest {
     private static final long AGE_SECONDS = 15 * 60;

@@ -18,8 +18,8 @@ import java.math.RoundingMode;
  * <p>A row that loses its number in a failover gets it back only while its key is known, so the
  * ages must outlast a failover. They must also be short, because an event takes 104 bytes until it
  * is summarized, which may be late by a thirtieth of the age. At 2,000 events a second, 15 minutes
- * take 193 MB of the 743 MB that a sequence may fill in the default heap. The summaries add about
- * 310 MB a year, until the accounts of deleted events are forgotten. PROTECTED would refuse that,
+ * take 194 MB of the 743 MB that a sequence may fill in the default heap. The summaries add about
+ * 320 MB a year, until the accounts of deleted events are forgotten. PROTECTED would refuse that,
  * so a log's sequence does without.
  */
 record LogRetention(long keepKeysSeconds, long summarizeAfterSeconds) {
