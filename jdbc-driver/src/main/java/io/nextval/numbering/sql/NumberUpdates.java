@@ -6,8 +6,10 @@ import io.nextval.numbering.Batches;
 import io.nextval.numbering.Document;
 import io.nextval.numbering.DocumentTable;
 import io.nextval.numbering.DocumentTable.Change;
+import io.nextval.numbering.sql.RowUpdates.Assignment;
 import io.nextval.numbering.sql.columns.Literals;
 import io.nextval.numbering.sql.columns.TableDescription;
+import io.nextval.numbering.sql.columns.ValueType;
 import io.nextval.numbering.sql.database.Connections;
 import io.nextval.numbering.sql.database.Database;
 import io.nextval.numbering.sql.database.TouchColumn;
@@ -18,7 +20,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -38,6 +40,7 @@ final class NumberUpdates {
     private final TableDescription table;
     private final RowQueries queries;
     private final NumberingMarker marker;
+    private final RowUpdates rowUpdates;
     private final Map<Form, String> singleStatements = new ConcurrentHashMap<>();
     private volatile @Nullable Boolean hasSingleStatement;
 
@@ -53,6 +56,7 @@ final class NumberUpdates {
         this.database = database;
         this.table = table;
         this.queries = queries;
+        this.rowUpdates = new RowUpdates(database, table, queries);
     }
 
     /** Whether the database is PostgreSQL, and not just one that speaks its protocol. */
@@ -103,7 +107,7 @@ final class NumberUpdates {
         try {
             return single ? database.statement(true, update) : database.transaction(true, update);
         } catch (SQLException e) {
-            if (database.isConflict(e)) {
+            if (database.isConflict(e) || rowUpdates.hasLostIndex(e)) {
                 return Map.of();
             }
             String unchanged = table.number().assignment(table.number().sql()) + touching();
@@ -244,56 +248,26 @@ final class NumberUpdates {
     }
 
     private void respell(Connection connection, List<Change> changes) throws SQLException {
-        for (Change change : changes) {
-            if (Spellings.isRespelled(change.before())) {
-                String sql =
-                        "UPDATE %s SET %s = ? WHERE %s = ?"
-                                .formatted(
-                                        table.table(),
-                                        requireNonNull(table.series()).sql(),
-                                        table.id().sql());
-                try (PreparedStatement update = connection.prepareStatement(sql)) {
-                    update.setString(1, change.before().series());
-                    table.id().type().bind(update, 2, change.before().id());
-                    update.executeUpdate();
-                }
-            }
+        List<Document> rows =
+                changes.stream().map(Change::before).filter(Spellings::isRespelled).toList();
+        if (!rows.isEmpty()) {
+            TableDescription.Column series =
+                    new TableDescription.Column(
+                            requireNonNull(table.series()).sql(), ValueType.TEXT);
+            rowUpdates.update(
+                    connection, rows, List.of(new Assignment(series, Document::seriesOrEmpty)), "");
         }
     }
 
     private void update(Connection connection, String touching, List<Change> changes)
             throws SQLException {
-        String sql =
-                "UPDATE %s SET %s%s%s WHERE %s = ? AND %s"
-                        .formatted(
-                                table.table(),
-                                table.number().assignment("?"),
-                                table.setsDate() ? ", " + date().assignment("?") : "",
-                                touching,
-                                table.id().sql(),
-                                table.lacksNumber());
-        try (PreparedStatement update = connection.prepareStatement(sql)) {
-            for (Change change : changes) {
-                int index = 1;
-                table.number()
-                        .type()
-                        .bind(update, index++, requireNonNull(change.after().number()));
-                if (table.setsDate()) {
-                    date().type().bind(update, index++, requireNonNull(change.after().date()));
-                }
-                table.id().type().bind(update, index, change.after().id());
-                update.addBatch();
-            }
-            for (int count : update.executeBatch()) {
-                if (count != 1 && count != Statement.SUCCESS_NO_INFO) {
-                    throw new SQLException(
-                            "the UPDATE changed "
-                                    + count
-                                    + " rows instead of one; check that the id is unique, and the table's triggers and policies",
-                            "27000");
-                }
-            }
+        List<Assignment> assignments = new ArrayList<>();
+        assignments.add(new Assignment(table.number(), row -> requireNonNull(row.number())));
+        if (table.setsDate()) {
+            assignments.add(new Assignment(date(), row -> requireNonNull(row.date())));
         }
+        rowUpdates.update(
+                connection, changes.stream().map(Change::after).toList(), assignments, touching);
     }
 
     private TableDescription.Column date() {

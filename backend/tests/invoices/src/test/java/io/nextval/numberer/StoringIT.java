@@ -153,7 +153,7 @@ final class StoringIT {
     }
 
     /** Notes the SQL of each prepared statement, and each other statement and transaction. */
-    private static <T> T recording(Class<T> type, T target, List<String> calls) {
+    static <T> T recording(Class<T> type, T target, List<String> calls) {
         InvocationHandler handler =
                 (proxy, method, arguments) -> {
                     if (method.getName()
