@@ -27,11 +27,16 @@ final class Copy implements AutoCloseable {
     private final Process process;
 
     Copy(Shop shop, String... options) throws IOException {
+        this(shop.servers().directory(), shop.arguments(options));
+    }
+
+    /** Writes its log into the directory. */
+    Copy(Path directory, List<String> arguments) throws IOException {
         List<String> command = new ArrayList<>();
         command.add(Distribution.find().directory().resolve("bin/nextval").toString());
-        command.addAll(shop.arguments(options));
+        command.addAll(arguments);
         command.add("--http=" + address);
-        log = Files.createTempFile(shop.servers().directory(), "number-", ".log");
+        log = Files.createTempFile(directory, "number-", ".log");
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         process = builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
