@@ -33,8 +33,12 @@ public interface DocumentTable {
         LOCKED
     }
 
-    /** The columns of the table. */
-    record Shape(boolean storesText, boolean hasSeries, Dates dates) {
+    /**
+     * The columns of the table.
+     *
+     * @param hasDrafts whether a row may become final after its insert
+     */
+    record Shape(boolean storesText, boolean hasSeries, Dates dates, boolean hasDrafts) {
         /**
          * Returns a statement for a suitable sequence. Its format, period and time zone are
          * examples.

@@ -42,8 +42,8 @@ import java.util.Set;
  * {@link InOrder} frame, of which a node puts a prefix into one log entry. So a key's first attempt
  * in the log follows that of the key before it, even if the attempts of two rounds interleave. A
  * round sends all calls of a sequence to the same group, so a slot move redirects them together. A
- * call that fails for a passing reason, such as a timeout, ends the later calls of its sequence,
- * because the application may repeat it.
+ * call that fails for a passing reason, such as a timeout or a full quota, ends the later calls of
+ * its sequence, because the application may repeat it.
  */
 final class KeyBatch {
     private final Cluster cluster;
@@ -152,14 +152,18 @@ final class KeyBatch {
         for (KeyCall call : begun) {
             KeyOutcome outcome = outcomes.get(call);
             ClientException earlier = failures.get(call.name());
-            if (outcome instanceof KeyOutcome.Failed failed
-                    && failed.error().retry() != Retry.NEVER) {
+            if (outcome instanceof KeyOutcome.Failed failed && mayPass(failed.error())) {
                 failures.putIfAbsent(call.name(), failed.error());
             } else if (outcome == null && earlier != null) {
                 outcomes.put(call, new KeyOutcome.Failed(call.notRetried(earlier)));
             }
         }
         open.removeIf(outcomes::containsKey);
+    }
+
+    /** A quota can be raised or freed, and a sequence's limit changed. */
+    private static boolean mayPass(ClientException error) {
+        return error.retry() != Retry.NEVER || error.sqlState().matches("54000|2200H");
     }
 
     private static boolean hasLeader(KeyCall call) {

@@ -121,7 +121,8 @@ public final class MappedTable {
                                 !definition.series().isEmpty(),
                                 definition.date().isEmpty()
                                         ? Dates.NONE
-                                        : attribute.setsDate() ? Dates.SET_IF_NULL : Dates.GIVEN),
+                                        : attribute.setsDate() ? Dates.SET_IF_NULL : Dates.GIVEN,
+                                !definition.when().isEmpty()),
                         all(
                                 ofSubclass(),
                                 sharesTable ? restriction : null,

@@ -97,6 +97,10 @@ public final class KeyedDraws {
             while (drawn.size() < calls.size()) {
                 int from = drawn.size();
                 Call first = calls.get(from);
+                if (from > 0 && wouldOvertake(first, calls.get(from - 1), drawn.get(from - 1))) {
+                    drawn.add(drawn.get(from - 1));
+                    continue;
+                }
                 List<List<@Nullable Object>> alike =
                         calls.subList(from, calls.size()).stream()
                                 .limit(Batches.ROWS_MAX)
@@ -118,6 +122,14 @@ public final class KeyedDraws {
             }
         }
         return drawn;
+    }
+
+    /** The quota may have room again by the next request, so the call shares the refusal. */
+    private static boolean wouldOvertake(Call call, Call previous, Drawn ofPrevious) {
+        return ofPrevious.refusal != null
+                && SqlStates.isFull(ofPrevious.refusal)
+                && Objects.equals(call.series, previous.series)
+                && Objects.equals(call.date, previous.date);
     }
 
     private static String sql(SequenceName sequence, boolean asText, Call call) {

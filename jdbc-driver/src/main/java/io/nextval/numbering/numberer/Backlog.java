@@ -1,5 +1,7 @@
 package io.nextval.numbering.numberer;
 
+import static java.util.Objects.requireNonNull;
+
 import io.nextval.numbering.Document;
 import io.nextval.numbering.Scheduler;
 import io.nextval.numbering.numberer.Turns.Batch;
@@ -95,6 +97,14 @@ public final class Backlog {
         DELAYED
     }
 
+    /**
+     * What a search has shown.
+     *
+     * @param unlisted the known ids that it has not listed, and that no pass is about to read
+     * @param hasUnreported whether it has found a new row that nothing had offered
+     */
+    record Findings(List<Object> unlisted, boolean hasUnreported) {}
+
     private record Cause(Trouble trouble, String message) {}
 
     private final Scheduler clock;
@@ -104,6 +114,11 @@ public final class Backlog {
     private final Map<Object, WaitingRow> byId = new LinkedHashMap<>();
 
     private final Map<Object, Cause> causes = new LinkedHashMap<>();
+
+    /**
+     * The rows that have left with a number since the last search began; null once it has ended.
+     */
+    private @Nullable Set<Object> numberedMeanwhile;
 
     /** See {@link ReadStart}. */
     private long offers;
@@ -161,39 +176,85 @@ public final class Backlog {
         return byId.computeIfAbsent(id, first -> new WaitingRow(clock.nanoTime()));
     }
 
+    /** Call it before a search, whose result may have rows that are numbered when it arrives. */
+    synchronized void startSearch() {
+        numberedMeanwhile = new HashSet<>();
+    }
+
     /**
      * Takes the result of a search. Refused and held documents come last, so that they hold up no
      * others.
      *
-     * @return the known ids that the search has not listed, and that no pass is about to read
+     * @param retries whether those documents and the parked lanes get another turn
      */
-    synchronized List<Object> searched(List<Document> due, Function<Document, Lane> laneOf) {
+    synchronized Findings searched(
+            List<Document> due, Function<Document, Lane> laneOf, boolean retries) {
+        Set<Object> numbered = requireNonNull(numberedMeanwhile);
+        numberedMeanwhile = null;
         Map<Lane, List<Object>> lanes = new LinkedHashMap<>();
         Set<Object> listed = new HashSet<>();
         List<Lane> arrivals = new ArrayList<>();
+        boolean hasUnreported = false;
         for (Document row : due) {
-            boolean isNew = !rowOf(row.id()).wasListed;
-            rowOf(row.id()).wasListed = true;
+            if (numbered.contains(row.id()) && !byId.containsKey(row.id())) {
+                continue;
+            }
+            WaitingRow known = rowOf(row.id());
+            boolean isNew = !known.wasListed;
+            hasUnreported |= isNew && known.lastOffer == null;
+            known.wasListed = true;
             due(row);
             if (!listed.add(row.id()) || turns.isUnderWay(row.id())) {
                 continue;
             }
-            if (causes.containsKey(row.id()) && !turns.isOffered(row.id())) {
-                turns.retry(row.id());
-            } else {
+            if (!causes.containsKey(row.id()) || turns.isOffered(row.id())) {
                 Lane lane = laneOf.apply(row);
                 lanes.computeIfAbsent(lane, first -> new ArrayList<>()).add(row.id());
                 if (isNew) {
                     arrivals.add(lane);
                 }
+            } else if (retries) {
+                turns.retry(row.id());
             }
         }
-        turns.resumeAll();
+        if (retries) {
+            turns.resumeAll();
+        }
         lanes.forEach(turns::putFirst);
         arrivals.forEach(turns::arrived);
-        return byId.keySet().stream()
-                .filter(id -> !listed.contains(id) && !turns.isUnderWay(id) && !turns.isOffered(id))
-                .toList();
+        List<Object> unlisted =
+                byId.keySet().stream()
+                        .filter(id -> !listed.contains(id) && (retries || !causes.containsKey(id)))
+                        .filter(id -> !turns.isUnderWay(id) && !turns.isOffered(id))
+                        .toList();
+        return new Findings(unlisted, hasUnreported);
+    }
+
+    /**
+     * Leaves rows to the instance that is working on them, and returns those that this one must
+     * still read: it has reported a trouble, or a caller may wait.
+     */
+    synchronized List<Object> leave(List<Object> ids) {
+        for (Object id : ids) {
+            WaitingRow known = byId.get(id);
+            if (known != null && known.lastOffer == null && !causes.containsKey(id)) {
+                remove(id);
+            }
+        }
+        return ids.stream().filter(byId::containsKey).toList();
+    }
+
+    /** At most this many rows that no pass has, evenly spread over the backlog. */
+    synchronized List<Object> sample(int count) {
+        List<Object> sample = new ArrayList<>();
+        int step = byId.size() / count + 1;
+        int position = 0;
+        for (Object id : byId.keySet()) {
+            if (++position % step == 0 && !turns.isUnderWay(id)) {
+                sample.add(id);
+            }
+        }
+        return sample;
     }
 
     /** The rows that were offered some time ago, and that nothing has read as final yet. */
@@ -218,10 +279,10 @@ public final class Backlog {
     }
 
     /** After a failure, the rows that the pass has left undecided get another turn. */
-    synchronized void passEnded(Batch batch, boolean failed) {
-        turns.passEnded();
+    synchronized void turnEnded(List<Object> ids, boolean failed) {
+        turns.ended(ids);
         if (failed) {
-            batch.all().stream().filter(byId::containsKey).forEach(turns::offer);
+            ids.stream().filter(byId::containsKey).forEach(turns::offer);
         }
     }
 
@@ -332,6 +393,9 @@ public final class Backlog {
         WaitingRow known = byId.get(row.id());
         if (known != null && !known.wasOfferedSince(start)) {
             remove(row.id());
+            if (numberedMeanwhile != null && numberedMeanwhile.size() < SIZE_MAX) {
+                numberedMeanwhile.add(row.id());
+            }
             known.outcome.complete(row);
         }
     }

@@ -35,6 +35,7 @@ final class DateOrder {
     private static final int LANES_MAX = 100_000;
 
     private final Numberer.Parts parts;
+    private final Stores stores;
     private final Supplier<Collection<Numberer>> all;
 
     /** For each lane, the date before which no row of this table is due. */
@@ -54,8 +55,9 @@ final class DateOrder {
     /**
      * @param all the numberers that may share the sequence, perhaps with this table's
      */
-    DateOrder(Numberer.Parts parts, Supplier<Collection<Numberer>> all) {
+    DateOrder(Numberer.Parts parts, Stores stores, Supplier<Collection<Numberer>> all) {
         this.parts = parts;
+        this.stores = stores;
         this.all = all;
     }
 
@@ -89,9 +91,10 @@ final class DateOrder {
         if (!movesForward(last, completeBefore.get(lane))) {
             return false;
         }
+        Set<Object> drawn = stores.ids();
         List<Document> older = new ArrayList<>(parts.table().dueBefore(last, Backlog.SIZE_MAX));
         completeBefore.put(lane, last.date());
-        older.removeIf(row -> inPass.contains(row.id()));
+        older.removeIf(row -> inPass.contains(row.id()) || drawn.contains(row.id()));
         if (older.isEmpty()) {
             return false;
         }

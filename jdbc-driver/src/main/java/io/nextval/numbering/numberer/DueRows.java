@@ -64,6 +64,11 @@ final class DueRows {
         return new Read(found, locked.keySet());
     }
 
+    /** Reads rows on the primary, whether or not they are locked. */
+    Read readPrimary(List<Object> ids) throws SQLException {
+        return new Read(readEach(ids, Freshness.PRIMARY), Set.of());
+    }
+
     /**
      * Reads rows. A replica may lack a commit, so the primary confirms each row that seems to be
      * missing or a draft.

@@ -18,8 +18,10 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -34,13 +36,16 @@ import java.util.stream.Collectors;
  *
  * <p>Normally the passes read only the rows that this JVM has committed, so instances do not
  * compete. At the start and after any failure, they wait for a {@link Search}, so that the oldest
- * documents go first.
+ * documents go first. In a table with an {@link InsertOrder}, each commit waits for a search.
  */
 public final class Numberer {
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** A slow search delays new documents no longer than this. */
     private static final long SEARCH_WAIT_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    /** If a row must wait for a search, its callers still learn this soon that it is not due. */
+    private static final long UNLISTED_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
     /** Beyond this many reported rows, a search sorts them into their lanes. */
     private static final int UNSORTED_MAX = 2 * Batches.ROWS_MAX;
@@ -49,6 +54,9 @@ public final class Numberer {
     final TakenNumbers takenNumbers;
     private final OpenNumbers openNumbers;
     private final NumberingPass pass;
+    private final InsertOrder insertOrder;
+    private final Stores stores;
+    private final Standby standby;
     private final Search search;
     private final Scheduler.Task task;
     private final String action;
@@ -138,10 +146,13 @@ public final class Numberer {
         KeyColumn keys = new KeyColumn(parts);
         this.openNumbers = new OpenNumbers(parts, keys);
         this.takenNumbers = new TakenNumbers(parts, host.numberers);
-        this.pass =
-                new NumberingPass(parts, keys, new DateOrder(parts, host.numberers), takenNumbers);
+        this.insertOrder = new InsertOrder(parts);
+        this.stores = new Stores(parts, takenNumbers, new StoreOutcomes());
+        DateOrder dateOrder = new DateOrder(parts, stores, host.numberers);
+        this.pass = new NumberingPass(parts, keys, dateOrder, insertOrder, takenNumbers);
+        this.standby = new Standby(parts);
         this.task = numbering.task(this::step);
-        this.search = new Search(parts, this::searched);
+        this.search = new Search(parts, insertOrder, standby, this::searched);
         this.action =
                 "number the documents of " + table.name() + ", which wait for the next attempt";
         this.notBeforeNanos = numbering.nanoTime();
@@ -232,7 +243,12 @@ public final class Numberer {
     }
 
     private void wake() {
-        task.runWithin(0);
+        if (InsertOrder.appliesTo(parts.table)) {
+            search.listSoon();
+            task.runWithin(UNLISTED_NANOS);
+        } else {
+            task.runWithin(0);
+        }
         search.watch();
     }
 
@@ -242,10 +258,16 @@ public final class Numberer {
     }
 
     private long step() {
+        if (!stores.hasCapacity()) {
+            return Scheduler.NEVER; // the end of a store runs this task
+        } else if (stores.takeFailure()) {
+            pauseAfterFailure();
+        }
         long now = parts.clock.nanoTime();
-        if (now - notBeforeNanos < 0) {
-            return notBeforeNanos - now;
-        } else if (hasFailed) {
+        long pauseNanos = Math.max(notBeforeNanos - now, standby.delay(now));
+        if (pauseNanos > 0) {
+            return pauseNanos;
+        } else if (standby.takesOver() || hasFailed) {
             hasFailed = false;
             searchEndNanos = now + SEARCH_WAIT_NANOS;
             search.request();
@@ -253,7 +275,9 @@ public final class Numberer {
         if (search.isPending() && now - searchEndNanos < 0) {
             return searchEndNanos - now;
         }
-        if (!search.isPending() && parts.backlog.turns(Turns::offeredCount) > UNSORTED_MAX) {
+        if (!search.isPending()
+                && !standby.isOn()
+                && parts.backlog.turns(Turns::offeredCount) > UNSORTED_MAX) {
             search.request();
         }
         if (hasSearched.getAndSet(false)) {
@@ -263,28 +287,71 @@ public final class Numberer {
         if (!parts.backlog.turns(Turns::hasReadyLanes) && search.takeMore()) {
             search.request();
         }
-        return hasFailed
-                ? RETRY_NANOS
-                : parts.backlog.turns(turns -> turns.delay(parts.clock.nanoTime()));
+        now = parts.clock.nanoTime();
+        return hasFailed ? RETRY_NANOS : standby.isOn() ? standby.delay(now) : delayOfTurns(now);
+    }
+
+    private long delayOfTurns(long now) {
+        return parts.backlog.turns(turns -> turns.delay(now));
     }
 
     private void runPass() {
         Batch batch = parts.backlog.nextBatch(Batches.ROWS_MAX);
+        Set<Object> unstored = new LinkedHashSet<>(batch.all());
+        int lead = 0;
         try {
-            pass.number(batch);
-            if (!batch.all().isEmpty() || parts.backlog.size() == 0) {
+            NumberingPass.Result result = pass.draw(batch);
+            lead = result.lead();
+            if (result.draws().isEmpty()
+                    ? !batch.all().isEmpty() || parts.backlog.size() == 0
+                    : !stores.isFailing()) {
                 parts.outages.succeeded(action);
             }
-        } catch (SQLException | RuntimeException | LinkageError e) {
-            parts.outages.failed(action, e);
-            if (SqlStates.isOfSetup(e)) {
-                parts.backlog.failWaiters(
-                        new SQLException(Log.failure(action, e), SqlStates.of(e), e));
+            if (!result.draws().isEmpty()) {
+                result.draws().forEach(draw -> unstored.remove(draw.row().id()));
+                stores.add(result.draws(), result.start());
             }
-            hasFailed = true;
-            notBeforeNanos = parts.clock.nanoTime() + RETRY_NANOS;
+        } catch (SQLException | RuntimeException | LinkageError e) {
+            report(e);
+            pauseAfterFailure();
         } finally {
-            parts.backlog.passEnded(batch, hasFailed);
+            parts.backlog.turnEnded(List.copyOf(unstored), hasFailed);
+        }
+        if (insertOrder.requeue(batch.others())) {
+            search.listSoon();
+        }
+        standby.passEnded(lead);
+        if (!batch.all().isEmpty()) {
+            search.passEnded(lead);
+        }
+    }
+
+    private void report(Throwable e) {
+        parts.outages.failed(action, e);
+        if (SqlStates.isOfSetup(e)) {
+            parts.backlog.failWaiters(new SQLException(Log.failure(action, e), SqlStates.of(e), e));
+        }
+    }
+
+    private void pauseAfterFailure() {
+        hasFailed = true;
+        notBeforeNanos = parts.clock.nanoTime() + RETRY_NANOS;
+    }
+
+    private final class StoreOutcomes implements Stores.Observer {
+        @Override
+        public void failed(Throwable cause) {
+            report(cause);
+        }
+
+        @Override
+        public void recovered() {
+            parts.outages.succeeded(action);
+        }
+
+        @Override
+        public void ended() {
+            task.runWithin(0);
         }
     }
 }

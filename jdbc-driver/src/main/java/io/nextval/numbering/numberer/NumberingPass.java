@@ -6,7 +6,6 @@ import io.nextval.numbering.Document;
 import io.nextval.numbering.DocumentTable;
 import io.nextval.numbering.DocumentTable.Freshness;
 import io.nextval.numbering.Hold;
-import io.nextval.numbering.NumberRef;
 import io.nextval.numbering.SequenceName;
 import io.nextval.numbering.SqlStates;
 import io.nextval.numbering.ledger.Ledger.Sequence;
@@ -23,8 +22,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Gives a batch of committed rows their numbers: one read, one draw and one update. Used by one
- * thread at a time.
+ * Gives a batch of committed rows their numbers: one read and one draw, after which {@link Stores}
+ * makes one update. Used by one thread at a time.
  *
  * <p><b>Why there is no gap and no duplicate.</b> A number is drawn only for a row that was read as
  * committed, with a key that names the row. So every instance gets the same number for it, before
@@ -39,6 +38,8 @@ final class NumberingPass {
     private final DueRows rows;
     private final KeyColumn keys;
     private final DateOrder dateOrder;
+    private final InsertOrder insertOrder;
+    private final boolean followsInserts;
     private final TakenNumbers taken;
 
     /** The lanes whose last draw failed. */
@@ -47,13 +48,32 @@ final class NumberingPass {
     /** Of the current pass. */
     private ReadStart start;
 
-    NumberingPass(Numberer.Parts parts, KeyColumn keys, DateOrder dateOrder, TakenNumbers taken) {
+    /** The rows of the current pass that another instance has numbered, or is numbering. */
+    private final Set<Object> contested = new HashSet<>();
+
+    /**
+     * What a pass has found.
+     *
+     * @param draws the numbers to store
+     * @param start from before the rows were read
+     * @param lead its new numbers, less the listed rows that another instance has numbered first
+     */
+    record Result(List<Draw> draws, ReadStart start, int lead) {}
+
+    NumberingPass(
+            Numberer.Parts parts,
+            KeyColumn keys,
+            DateOrder dateOrder,
+            InsertOrder insertOrder,
+            TakenNumbers taken) {
         this.parts = parts;
         this.table = parts.table();
         this.backlog = parts.backlog();
         this.rows = parts.rows();
         this.keys = keys;
         this.dateOrder = dateOrder;
+        this.insertOrder = insertOrder;
+        this.followsInserts = InsertOrder.appliesTo(table);
         this.taken = taken;
         this.start = backlog.startRead();
     }
@@ -67,25 +87,29 @@ final class NumberingPass {
         }
     }
 
-    /** Reports each outcome to the backlog. */
-    void number(Batch batch) throws SQLException {
-        if (batch.all().isEmpty()) {
-            return;
-        }
+    /** Draws for a batch. It reports the rows that get no number to the backlog. */
+    Result draw(Batch batch) throws SQLException {
         start = backlog.startRead();
-        parts.sequences().prepareReads();
         List<Object> ids = batch.all();
-        DueRows.Read read = rows.readLocking(ids);
+        if (ids.isEmpty()) {
+            return new Result(List.of(), start, 0);
+        }
+        parts.sequences().prepareReads();
+        insertOrder.refresh();
+        DueRows.Read read =
+                InsertOrder.hasFixedDraws(table) ? rows.readPrimary(ids) : rows.readLocking(ids);
         Set<Object> listed = Set.copyOf(batch.listed());
-        Map<SequenceName, List<Document>> bySequence = new LinkedHashMap<>();
         List<Document> due = rows.stillDue(ids, read.rows(), start);
-        due.sort(DateOrder.BY_DATE);
-        for (Document row : due) {
-            Lane lane = parts.laneOf(row);
-            if (listed.contains(row.id())
-                    || !backlog.turns(turns -> turns.queueBehind(lane, row.id()))) {
-                bySequence.computeIfAbsent(lane.sequence(), first -> new ArrayList<>()).add(row);
-            }
+        contested.clear();
+        read.rows().values().stream()
+                .filter(row -> row.number() != null)
+                .forEach(row -> contested.add(row.id()));
+        Map<SequenceName, List<Document>> bySequence = new LinkedHashMap<>();
+        for (Document row :
+                followsInserts ? insertOrder.inTurn(ids, due) : withoutQueued(due, listed)) {
+            bySequence
+                    .computeIfAbsent(parts.sequences().nameOf(row), first -> new ArrayList<>())
+                    .add(row);
         }
         List<Draw> draws = new ArrayList<>();
         for (Map.Entry<SequenceName, List<Document>> each : bySequence.entrySet()) {
@@ -95,7 +119,29 @@ final class NumberingPass {
                 failedForTenant(each.getValue(), e);
             }
         }
-        store(draws);
+        return new Result(draws, start, lead(batch, draws));
+    }
+
+    /** Sorts rows by date, and sends each that is not listed behind the older rows of its lane. */
+    private List<Document> withoutQueued(List<Document> due, Set<Object> listed) {
+        due.sort(DateOrder.BY_DATE);
+        List<Document> inTurn = new ArrayList<>();
+        for (Document row : due) {
+            if (listed.contains(row.id())
+                    || !backlog.turns(turns -> turns.queueBehind(parts.laneOf(row), row.id()))) {
+                inTurn.add(row);
+            }
+        }
+        return inTurn;
+    }
+
+    private int lead(Batch batch, List<Draw> draws) {
+        long won = draws.stream().filter(draw -> draw.source() == Draw.Source.NEW).count();
+        long lost =
+                batch.listed().stream()
+                        .filter(id -> contested.contains(id) && !backlog.isTroubled(id))
+                        .count();
+        return (int) (won - lost);
     }
 
     /** The failure of one tenant's sequence must not stop the other tenants. */
@@ -122,7 +168,13 @@ final class NumberingPass {
             return List.of();
         }
         Draws draws = keys.draw(sequence, inTurn);
-        draws.waiting.forEach(row -> backlog.postpone(row.id()));
+        if (followsInserts) {
+            insertOrder.answered(inTurn, draws.refused, start);
+        }
+        for (Document row : draws.waiting) {
+            contested.add(row.id());
+            backlog.postpone(row.id());
+        }
         resumeAfter(draws.numbers);
         refuse(draws.refused);
         if (!draws.held.isEmpty()) {
@@ -157,9 +209,9 @@ final class NumberingPass {
     }
 
     /**
-     * A locked row draws nothing, because its transaction may change it, and later numbers would be
-     * stored before its own. The later rows of its lane wait through a brief lock, such as that of
-     * another instance's read, and then overtake it.
+     * A locked row draws nothing, because its transaction may change its date, series or tenant.
+     * The later rows of its lane wait through a brief lock, such as that of another instance's
+     * read, and then overtake it.
      */
     private List<Document> withoutLocked(List<Document> documents, Set<Object> locked) {
         Map<Lane, List<Document>> paused = new LinkedHashMap<>();
@@ -232,55 +284,5 @@ final class NumberingPass {
                         rows.postponeLocked(row.id());
                     }
                 });
-    }
-
-    private void store(List<Draw> draws) throws SQLException {
-        if (draws.isEmpty()) {
-            return;
-        }
-        Map<Object, String> stored;
-        try {
-            stored = table.store(draws.stream().map(Draw::change).toList());
-        } catch (DocumentTable.RowRefusal e) {
-            if (draws.size() == 1) {
-                refuseNumber(draws.get(0), e);
-            } else {
-                store(draws.subList(0, draws.size() / 2));
-                store(draws.subList(draws.size() / 2, draws.size()));
-            }
-            return;
-        }
-        parts.announcer().stored(draws.stream().filter(draw -> draw.isIn(stored)).toList());
-        for (Draw draw : draws) {
-            if (draw.isIn(stored)) {
-                stored(draw);
-            } else {
-                rows.postponeLocked(draw.row().id());
-            }
-        }
-    }
-
-    private void stored(Draw draw) {
-        Document row = draw.change().after();
-        if (draw.source() == Draw.Source.RESTORED) {
-            rows.warn(row.id(), "had lost its number " + draw.value() + ", and has it again");
-        }
-        backlog.numbered(row, start);
-    }
-
-    private void refuseNumber(Draw draw, SQLException e) {
-        taken.refused(draw, e);
-        NumberRef number = draw.number();
-        rows.refuse(
-                draw.row().id(),
-                new SQLException(
-                        "the database refuses the number %s: %s. The number stays open for this row. If another row has it, stop the code that still gives numbers. If that row keeps its number, run in Nextval: %s"
-                                .formatted(
-                                        draw.value(),
-                                        e.getMessage(),
-                                        number.voidStatement(NumberRef.TAKEN_REASON)),
-                        SqlStates.of(e).isEmpty() ? "27000" : SqlStates.of(e),
-                        e),
-                start);
     }
 }

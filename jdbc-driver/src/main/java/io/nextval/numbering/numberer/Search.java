@@ -12,17 +12,26 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.logging.Level;
 
 /**
- * Lists the due rows of one table at each interval. Between two searches, it reads the rows that a
- * pass has not reached, so that it notices if one stops being final. It runs beside the passes, and
- * needs the cluster only to learn a time zone. Thread-safe.
+ * Lists the due rows of one table. Between two searches, it reads the rows that a pass has not
+ * reached, so that it notices if one stops being final. It runs beside the passes, and needs the
+ * cluster only to learn a time zone. Thread-safe.
+ *
+ * <p>A <em>full</em> search runs at each interval and on request. It also has the sequences looked
+ * up again, and gives the troubled rows another turn. A <em>quick</em> search only lists the rows,
+ * when the {@link SearchPace} says so.
  */
 final class Search {
     private static final long WATCH_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long BLANK_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-    private final Numberer.Parts parts;
+    /** Many times what it costs to list a row again. See {@link #fullDelay}. */
+    private static final long NANOS_PER_QUEUED_ROW = TimeUnit.MICROSECONDS.toNanos(100);
 
+    private final Numberer.Parts parts;
+    private final InsertOrder insertOrder;
+    private final Standby standby;
+    private final SearchPace pace;
     private final Runnable whenDone;
     private final Scheduler.Task task;
     private final String action;
@@ -32,17 +41,22 @@ final class Search {
 
     // What follows is confined to the task.
     private long dueNanos;
+    private long fullNanos;
+    private boolean hasSucceeded;
     private boolean isOverdue;
     private boolean hasChecked;
     private long blankNanos;
 
-    Search(Numberer.Parts parts, Runnable whenDone) {
-
+    Search(Numberer.Parts parts, InsertOrder insertOrder, Standby standby, Runnable whenDone) {
         this.parts = parts;
+        this.insertOrder = insertOrder;
+        this.standby = standby;
+        this.pace = new SearchPace(parts.clock());
         this.whenDone = whenDone;
         this.task = parts.clock().task(this::step);
         this.action = "search " + parts.table().name() + " for documents without a number";
         this.dueNanos = parts.clock().nanoTime();
+        this.fullNanos = dueNanos;
         this.blankNanos = dueNanos;
     }
 
@@ -50,6 +64,47 @@ final class Search {
     void request() {
         requested.incrementAndGet();
         task.runWithin(0);
+    }
+
+    /** Asks for a quick search that begins after this call. */
+    void listSoon() {
+        pace.want();
+        runIfQuickIsDue();
+    }
+
+    /**
+     * Call it after each pass that had rows.
+     *
+     * @param lead see {@link NumberingPass.Result}
+     */
+    void passEnded(int lead) {
+        pace.passEnded(lead);
+        runIfQuickIsDue();
+    }
+
+    private void runIfQuickIsDue() {
+        task.runWithin(quickDelay());
+    }
+
+    /** While the lanes have more rows than the next pass takes, a list would add no work. */
+    private long quickDelay() {
+        return parts.backlog().turns(Turns::queuedCount) > Batches.ROWS_MAX
+                ? Scheduler.NEVER
+                : pace.delay(parts.outages().isEmpty());
+    }
+
+    /**
+     * A long backlog is listed less often while it shrinks, if no new row could overtake it, or if
+     * another instance serves those that could.
+     */
+    private long fullDelay(long now) {
+        boolean onlyCounts =
+                hasSucceeded
+                        && parts.outages().isEmpty()
+                        && (InsertOrder.appliesTo(parts.table()) || standby.isOn());
+        long queued = onlyCounts ? parts.backlog().turns(Turns::queuedCount) : 0;
+        long stretched = queued > 0 ? fullNanos + queued * NANOS_PER_QUEUED_ROW - now : 0;
+        return Math.max(dueNanos - now, Math.min(stretched, parts.intervalNanos()));
     }
 
     /** Whether a requested search has yet to end. */
@@ -72,16 +127,22 @@ final class Search {
     private long step() {
         long now = parts.clock().nanoTime();
         long request = requested.get();
-        boolean searches = request != completed || now - dueNanos >= 0;
+        boolean isTimed = fullDelay(now) <= 0;
         try {
-            if (searches) {
+            if (isTimed || request != completed) {
+                fullNanos = now;
                 dueNanos = now + parts.intervalNanos();
-                search();
-                parts.outages().succeeded(action);
+                searchFully(isTimed && hasSucceeded);
+                succeeded();
+            } else if (quickDelay() <= 0) {
+                list(false, false);
+                succeeded();
             }
             recheck(parts.backlog().unread(now - WATCH_NANOS / 2));
         } catch (SQLException | RuntimeException | LinkageError e) {
             parts.outages().failed(action, e);
+            hasSucceeded = false;
+            pace.failed(RETRY_NANOS);
             // A table that is unreachable and has no known work must not occupy a shared thread.
             long delay = parts.backlog().size() == 0 ? Draw.YOUNG_NANOS : RETRY_NANOS;
             dueNanos = parts.clock().nanoTime() + Math.min(delay, parts.intervalNanos());
@@ -89,25 +150,43 @@ final class Search {
         completed = request;
         whenDone.run();
         now = parts.clock().nanoTime();
-        return parts.backlog().unread(now).isEmpty() || !parts.outages().isEmpty()
-                ? Math.max(dueNanos - now, Math.min(WATCH_NANOS, parts.intervalNanos()))
-                : WATCH_NANOS;
+        long delay =
+                parts.backlog().unread(now).isEmpty() || !parts.outages().isEmpty()
+                        ? Math.max(fullDelay(now), Math.min(WATCH_NANOS, parts.intervalNanos()))
+                        : WATCH_NANOS;
+        return Math.min(delay, quickDelay());
     }
 
-    private void search() throws SQLException {
+    private void succeeded() {
+        hasSucceeded = true;
+        parts.outages().succeeded(action);
+    }
+
+    /**
+     * @param isRegular whether the interval has begun this search, after one that has succeeded
+     */
+    private void list(boolean isFull, boolean isRegular) throws SQLException {
         Backlog backlog = parts.backlog();
-        parts.sequences().forget();
         if (!hasChecked) { // later searches must count the waiting rows while the cluster is down
             parts.sequences().prepareReads();
         }
-
         int limit = Backlog.SIZE_MAX + backlog.troubledCount();
+        backlog.startSearch();
+        pace.began();
         List<Document> due = parts.table().due(limit);
-        List<Object> unlisted = backlog.searched(due, parts::laneOf);
+        insertOrder.listed(due);
+        Backlog.Findings found = backlog.searched(due, parts::laneOf, isFull);
+        pace.ended(found.hasUnreported(), isRegular && !standby.isOn());
         tableHasMore = due.size() >= limit;
         whenDone.run();
-        recheck(unlisted); // these are numbered, deleted, drafts or new
-        warnIfOverdue(backlog.summary());
+        // The unlisted rows are numbered, deleted, drafts or new.
+        recheck(standby.takeWasOn() ? backlog.leave(found.unlisted()) : found.unlisted());
+    }
+
+    private void searchFully(boolean isRegular) throws SQLException {
+        parts.sequences().forget();
+        list(true, isRegular);
+        warnIfOverdue(parts.backlog().summary());
         findBlankNumbers();
         if (!hasChecked) {
             parts.table().warnings().forEach(warning -> parts.log().write(Level.WARNING, warning));

@@ -227,9 +227,14 @@ final class Turns {
         return ids;
     }
 
-    /** Ends the turn of the rows that the pass has taken. */
-    void passEnded() {
-        taken.clear();
+    /** Ends the turn of rows that a pass has taken. */
+    void ended(List<Object> ids) {
+        ids.forEach(taken::remove);
+    }
+
+    /** How many rows wait in the lanes. */
+    int queuedCount() {
+        return lanes.size();
     }
 
     boolean hasReadyLanes() {

@@ -207,6 +207,17 @@ class KeyBatchRetryTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"54000", "2200H"})
+    void doesNotRetryCallsAfterOneThatHasMetALimit(String sqlState) throws Exception {
+        Say limit = new Say(new Failure(sqlState, Retry.NEVER, "used up", "", "", 0));
+        Say busy = new Say(new Failure("53000", Retry.SAFE, "too many wait", "", "", 0));
+        script(draw -> draw == 1 ? limit : draw <= KEYS ? busy : new Obey());
+
+        assertThat(start(false, "a").get()).allMatch(KeyOutcome.Failed.class::isInstance);
+        assertThat(cluster.last("a")).isZero();
+    }
+
+    @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void doesNotRetryAtASequenceThatWasCreatedAgain(boolean asText) throws Exception {
         script(

@@ -72,7 +72,7 @@ final class NumberCommand implements Callable<Integer> {
             names = "--interval",
             paramLabel = "SECONDS",
             description =
-                    "Time between two searches for rows without a number. Default: 1, or 10 for a"
+                    "Time between two searches of a table without new rows. Default: 1, or 10 for a"
                             + " PostgreSQL table whose trigger reports its commits.")
     private @Nullable Double interval;
 

@@ -132,7 +132,7 @@ final class EachDatabaseIT {
 
     @ParameterizedTest
     @EnumSource(mode = Mode.EXCLUDE, names = "SQLITE")
-    void aLockedRowHoldsUpNoOtherAndIsReported(Engine engine) throws Exception {
+    void aLockedRowKeepsItsPlaceHoldsUpNoOtherAndIsReported(Engine engine) throws Exception {
         String url = create(engine);
         execute(url, "INSERT INTO invoice (id) VALUES (1), (2)");
         try (Connection slow = DriverManager.getConnection(url);
@@ -140,10 +140,11 @@ final class EachDatabaseIT {
             slow.setAutoCommit(false);
             statement.execute("UPDATE invoice SET total = 2 WHERE id = 1");
             assertThat(number(lab.start(lab.invoices(url).searchInterval(OFTEN)), 2))
-                    .isEqualTo("INV-1");
+                    .isEqualTo("INV-2");
             lab.awaitLogged("invoice 1 still waits");
             slow.commit();
         }
+        awaitRows(url, "SELECT code FROM invoice ORDER BY id", "INV-1", "INV-2");
         awaitStates("settled|2");
     }
 

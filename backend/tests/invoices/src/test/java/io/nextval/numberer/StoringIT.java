@@ -21,6 +21,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.FilterOutputStream;
 import java.io.IOException;
@@ -99,14 +101,17 @@ final class StoringIT {
         cluster(SEQUENCE);
     }
 
-    @Test
-    void anInvoiceTakesThreeRoundTripsWithItsInsert() throws SQLException {
+    /** In a table without drafts, the row also waits for a search, which gives it its place. */
+    @ParameterizedTest
+    @CsvSource({"id > 0, 3", "1 = 1, 4"})
+    void anInvoiceTakesFewRoundTripsWithItsInsert(String when, int expected) throws SQLException {
         HikariDataSource pool =
                 lab.pool(
                         POSTGRES.url()
                                 + "&sslmode=disable&socketFactory="
                                 + Counting.class.getName());
-        DocumentNumberer numberer = lab.start(DocumentNumberer.of(pool, "invoice", "id", "code"));
+        DocumentNumberer numberer =
+                lab.start(DocumentNumberer.of(pool, "invoice", "id", "code").when(when));
         List<Integer> trips = new ArrayList<>();
         for (int id = 1; id <= 21; id++) {
             int before = REQUESTS.get();
@@ -119,7 +124,7 @@ final class StoringIT {
             trips.add(REQUESTS.get() - before);
         }
         // The pool also tests a connection that has been idle.
-        assertThat(Collections.min(trips)).as("%s", trips).isEqualTo(3);
+        assertThat(Collections.min(trips)).as("%s", trips).isEqualTo(expected);
     }
 
     /** A search, a locking read and an update, even if the series ignores case. */

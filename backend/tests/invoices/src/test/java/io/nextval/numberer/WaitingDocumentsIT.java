@@ -84,7 +84,7 @@ final class WaitingDocumentsIT {
                                 .searchInterval(OFTEN));
         numberer.committed(1);
 
-        assertThat(number(numberer, 3)).isEqualTo("INV-1");
+        assertThat(number(numberer, 3)).isEqualTo("INV-2"); // row 2 keeps its place
         assertThat(lab.awaitLogged("invoice 1 cannot be numbered")).contains("row-level security");
         assertThat(lab.awaitLogged("invoice 2 still waits")).contains("policy");
         assertThat(meters().waiting()).isEqualTo(2);
@@ -224,7 +224,7 @@ final class WaitingDocumentsIT {
 
     @Test
     void aTriggerSeesTheNumbersInTheirOrderAlthoughARowIsLocked() throws SQLException {
-        cluster("CREATE SEQUENCE inv WITH ACCOUNTS");
+        cluster("CREATE SEQUENCE inv WITH SERIES WITH ACCOUNTS");
         POSTGRES.execute(
                 "ALTER TABLE invoice ADD chained bool",
                 """
@@ -234,7 +234,7 @@ final class WaitingDocumentsIT {
                 END $$""",
                 "CREATE TRIGGER chain BEFORE UPDATE ON invoice FOR EACH ROW EXECUTE FUNCTION chain()",
                 "INSERT INTO invoice SELECT generate_series(1, 4)");
-        DocumentNumberer.Builder builder = lab.invoices(POSTGRES.url());
+        DocumentNumberer.Builder builder = lab.invoices(POSTGRES.url()).series("tenant");
         try (Connection application = DriverManager.getConnection(POSTGRES.url());
                 Statement lock = application.createStatement()) {
             lock.execute("BEGIN; SELECT FROM invoice WHERE id = 2 FOR KEY SHARE");

@@ -127,7 +127,8 @@ public record JdbcColumns(
                                 series != null,
                                 date == null
                                         ? Dates.NONE
-                                        : setsDate ? Dates.SET_IF_NULL : Dates.GIVEN),
+                                        : setsDate ? Dates.SET_IF_NULL : Dates.GIVEN,
+                                !when.equals(TableDescription.ALL)),
                         escaped.apply(where),
                         escaped.apply(when),
                         TableDescription.ALL,

@@ -49,7 +49,11 @@ final class KeyedDatabase {
             return isFinal && number == null;
         }
 
+        /** A row with an empty series is an event, which shows neither a series nor a date. */
         Document read() {
+            if (series.isEmpty()) {
+                return new Document(place.id, key, null, null, null, number, isFinal, "", null);
+            }
             return new Document(place.id, key, null, series, date, number, isFinal, "", null);
         }
     }
@@ -57,6 +61,13 @@ final class KeyedDatabase {
     record Place(String table, long id) {}
 
     final String label;
+
+    /** Whether its tables have no series, dates and drafts. */
+    boolean hasEvents;
+
+    /** Cuts the result of a search, as the numbering's own limit does in a larger table. */
+    int searchLimit = Integer.MAX_VALUE;
+
     final Set<Place> hidden = new HashSet<>();
     final Set<Place> locked = new HashSet<>();
 
@@ -90,6 +101,12 @@ final class KeyedDatabase {
 
     Place nextPlace(String table) {
         return new Place(table, lastIds.merge(table, 1L, Long::sum));
+    }
+
+    /** Takes the next id for an event, which is not committed yet. */
+    Row newEvent(UUID key) {
+        Place place = nextPlace(TABLES.get(0));
+        return new Row(place, key, (int) place.id, "", LocalDate.EPOCH, true, null);
     }
 
     void commit(Collection<Row> changed) {

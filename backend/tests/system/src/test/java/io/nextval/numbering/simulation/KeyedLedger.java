@@ -9,8 +9,10 @@ import io.nextval.numbering.ledger.KeyedDraws.Drawn;
 import io.nextval.numbering.ledger.Ledger;
 
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 
 /** One process's connection to the {@link StateMachine}. */
@@ -29,6 +31,24 @@ record KeyedLedger(FaultyProcess process, StateMachine cluster, VirtualTime time
     @Override
     public List<Drawn> draw(SequenceName sequence, boolean asText, List<Call> calls)
             throws SQLException {
+        // The cluster may execute only a prefix of the calls. A refusal in it ends the rest.
+        List<Drawn> drawn = new ArrayList<>(draw(calls.subList(0, (calls.size() + 1) / 2)));
+        List<Call> rest = calls.subList(drawn.size(), calls.size());
+        SQLException refusal =
+                drawn.stream()
+                        .map(Drawn::refusal)
+                        .filter(Objects::nonNull)
+                        .findFirst()
+                        .orElse(null);
+        if (refusal != null) {
+            rest.forEach(call -> drawn.add(new Drawn("", false, refusal)));
+        } else if (!rest.isEmpty()) {
+            drawn.addAll(draw(rest));
+        }
+        return drawn;
+    }
+
+    private List<Drawn> draw(List<Call> calls) throws SQLException {
         return process.callCluster(
                 "draw " + calls.stream().map(Call::key).toList(),
                 () -> calls.stream().map(cluster::draw).toList());
@@ -38,7 +58,7 @@ record KeyedLedger(FaultyProcess process, StateMachine cluster, VirtualTime time
     public long settle(List<NumberRef> numbers) throws SQLException {
         return process.callCluster(
                 "settle " + numbers.stream().map(NumberRef::text).toList(),
-                () -> numbers.stream().filter(number -> cluster.end(number, null)).count());
+                () -> cluster.settle(numbers));
     }
 
     @Override

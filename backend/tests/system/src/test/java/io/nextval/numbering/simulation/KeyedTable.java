@@ -31,7 +31,9 @@ record KeyedTable(FaultyProcess process, KeyedDatabase database, String name, lo
 
     @Override
     public Shape shape() {
-        return new Shape(true, true, Dates.GIVEN);
+        return database.hasEvents
+                ? new Shape(true, false, Dates.NONE, false)
+                : new Shape(true, true, Dates.GIVEN, true);
     }
 
     @Override
@@ -80,7 +82,10 @@ record KeyedTable(FaultyProcess process, KeyedDatabase database, String name, lo
                 () ->
                         own(database.rows())
                                 .filter(Row::isDue)
-                                .sorted(Comparator.comparing(Row::date))
+                                .sorted(
+                                        Comparator.comparing(Row::date)
+                                                .thenComparing(row -> row.place().id()))
+                                .limit(database.searchLimit)
                                 .map(Row::read)
                                 .toList());
     }

@@ -22,7 +22,6 @@ import io.nextval.server.state.Requests;
 import io.nextval.server.state.sequences.commands.DueSummaries;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.view.AccountList;
-import io.nextval.server.state.view.CounterInfo;
 import io.nextval.sql.model.DataType;
 import io.nextval.sql.model.Days;
 import io.nextval.sql.model.Numbering;
@@ -36,9 +35,11 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.Spliterators;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
@@ -48,11 +49,11 @@ final class StateMachine {
 
     static final SequenceName SEQUENCE = new SequenceName("public", "invoices");
     private static final String NAME = SEQUENCE.name();
-    private static final Numbering NUMBERING = new Numbering(true, Per.YEAR, 1, "", FORMAT);
     private static final long START_MILLIS = 1_800_000_000_000L;
 
     private final GroupState state = Requests.readyGroup();
     private final VirtualTime time;
+    private final Numbering numbering;
     private final long summarizeAfterSeconds;
     private final DueSummaries leader = new DueSummaries();
 
@@ -62,7 +63,20 @@ final class StateMachine {
     private long calls;
     private @Nullable List<Account> accounts;
 
+    /** While it is set, every draw is refused. */
+    boolean isExhausted;
+
     StateMachine(VirtualTime time, long summarizeAfterSeconds) {
+        this(time, summarizeAfterSeconds, new Numbering(true, Per.YEAR, 1, "", FORMAT));
+    }
+
+    /** With a sequence that has no series and no periods. */
+    static StateMachine forEvents(VirtualTime time) {
+        return new StateMachine(time, 0, new Numbering(false, Per.NONE, 1, "", "{N}"));
+    }
+
+    private StateMachine(VirtualTime time, long summarizeAfterSeconds, Numbering numbering) {
+        this.numbering = numbering;
         this.summarizeAfterSeconds = summarizeAfterSeconds;
         this.time = time;
         SequenceDefinition definition =
@@ -79,7 +93,7 @@ final class StateMachine {
                                 ? summarizeAfterSeconds
                                 : SequenceDefinition.KEEP_KEYS_SECONDS,
                         true,
-                        NUMBERING,
+                        numbering,
                         false,
                         false,
                         summarizeAfterSeconds);
@@ -102,12 +116,17 @@ final class StateMachine {
     }
 
     Drawn draw(Call call) {
+        if (isExhausted) {
+            return new Drawn("", false, new SQLException("the sequence is exhausted", "2200H"));
+        }
         Answer answer =
                 apply(
                         new CounterKeyCommand(
                                 new CounterChoice(
                                         call.seriesOrEmpty(),
-                                        Days.of(LocalDate.parse(call.date()))),
+                                        call.date() == null
+                                                ? Days.NONE
+                                                : Days.of(LocalDate.parse(call.date()))),
                                 true,
                                 new NumberForCommand(0, false, "public", NAME, call.key(), false)));
         if (answer instanceof Answer.Rejected rejected) {
@@ -120,9 +139,22 @@ final class StateMachine {
         return new Drawn(coded.code(), coded.value().increment() != 0, null);
     }
 
+    /** Returns how many of the numbers were open. */
+    long settle(List<NumberRef> numbers) {
+        Set<NumberRef> open =
+                accounts().stream()
+                        .filter(Account::isOpen)
+                        .map(Account::keyRef)
+                        .collect(Collectors.toSet());
+        return numbers.stream().filter(number -> end(number, null, open.remove(number))).count();
+    }
+
     /** Returns whether the number was open. */
-    boolean end(NumberRef number, @Nullable String reason) {
-        boolean wasOpen = withKey(number).anyMatch(Account::isOpen);
+    boolean end(NumberRef number, String reason) {
+        return end(number, reason, withKey(number).anyMatch(Account::isOpen));
+    }
+
+    private boolean end(NumberRef number, @Nullable String reason, boolean wasOpen) {
         accounts = null;
         Answer answer =
                 apply(
@@ -191,7 +223,19 @@ final class StateMachine {
 
             state.sequenceList()
                     .counters(each -> true)
-                    .forEach(list -> list.from(0).forEachRemaining(counter -> add(counter, read)));
+                    .forEach(
+                            list ->
+                                    list.from(0)
+                                            .forEachRemaining(
+                                                    counter ->
+                                                            add(
+                                                                    counter.accounts(),
+                                                                    counter.series(),
+                                                                    counter.periodStart(),
+                                                                    read)));
+            state.sequenceList()
+                    .accounts(each -> true)
+                    .forEach(own -> add(own.accounts(), "", Days.NONE, read));
             read.sort(Comparator.comparing(Account::series).thenComparing(Account::number));
 
             all = read;
@@ -220,8 +264,7 @@ final class StateMachine {
                 .toList();
     }
 
-    private static void add(CounterInfo counter, List<Account> all) {
-        AccountList list = counter.accounts();
+    private void add(@Nullable AccountList list, String series, int period, List<Account> all) {
         if (list != null) {
             StreamSupport.stream(
                             Spliterators.spliteratorUnknownSize(
@@ -233,20 +276,24 @@ final class StateMachine {
                                     all.add(
                                             new Account(
                                                     SEQUENCE,
-                                                    counter.series(),
-                                                    Days.text(counter.periodStart()),
+                                                    series,
+                                                    text(period),
                                                     account.number(),
                                                     requireNonNull(
-                                                            NUMBERING.codeIfKnown(
-                                                                    counter.series(),
-                                                                    counter.periodStart(),
+                                                            numbering.codeIfKnown(
+                                                                    series,
+                                                                    period,
                                                                     account.day(),
                                                                     account.number())),
                                                     requireNonNull(account.key()),
-                                                    Days.text(account.day()),
+                                                    text(account.day()),
                                                     account.state().word(),
                                                     account.drawnMillis(),
                                                     0)));
         }
+    }
+
+    private static String text(int day) {
+        return day == Days.NONE ? "" : Days.text(day);
     }
 }
