@@ -116,6 +116,7 @@ public final class DocumentMerge implements RecordSink, Closeable {
                 new EventRanges(
                         definition.increment(),
                         nowMillis,
+                        this::isAmongOldest,
                         range -> added.add(CounterChoice.NONE, range));
     }
 
@@ -250,6 +251,10 @@ public final class DocumentMerge implements RecordSink, Closeable {
         }
     }
 
+    private boolean isAmongOldest(long number) {
+        return oldest != null && oldest.precedesSomeTable(number);
+    }
+
     private final class Merger implements DocumentJoin.Visitor {
         private final PositionRule rule;
         private final ContinuationRule evidence;
@@ -301,8 +306,7 @@ public final class DocumentMerge implements RecordSink, Closeable {
          */
         private boolean settlesAsPurged(ReportedAccount open) {
             if (!moves
-                    || oldest == null
-                    || !oldest.precedesSomeTable(open.number())
+                    || !isAmongOldest(open.number())
                     || NumberedDocument.rowKeyOf(open.key()).isEmpty()) {
                 return false;
             }
@@ -450,7 +454,7 @@ public final class DocumentMerge implements RecordSink, Closeable {
                 }
             }
             if (summary.isEventLog && document.table() != NumberedDocument.EXPORT) {
-                events.add(document);
+                events.add(document.number(), document.rowKey());
                 return;
             } else if (definition.accounts()) {
                 events.end();
