@@ -425,3 +425,17 @@ tests:
           - {labels: '{alertname="NextvalDocumentsHeld", job="nextval-number", table="invoice"}', value: 1}
           - {labels: '{alertname="NextvalDocumentsRefused", job="nextval-number", table="invoice"}', value: 1}
           - {labels: '{alertname="NextvalDocumentsMissing", job="shop"}', value: 1}
+
+  - name: the readers of one event log wait briefly, and those of another for good
+    interval: 1m
+    input_series:
+      - {series: 'nextval_stall_number{job="nextval-number", instance="a", sequence="brief", cause="locked"}', values: '7x5'}
+      - {series: 'nextval_stall_seconds{job="nextval-number", instance="a", sequence="brief", cause="locked"}', values: '20x5'}
+      - {series: 'nextval_stall_number{job="nextval-number", instance="a", sequence="events", cause="no_row"}', values: '258x5'}
+      - {series: 'nextval_stall_seconds{job="nextval-number", instance="a", sequence="events", cause="no_row"}', values: '10+60x5'}
+    promql_expr_test:
+      - {eval_time: 0m, expr: 'ALERTS{alertstate="firing"}', exp_samples: []}
+      - eval_time: 2m
+        expr: count by (alertname, sequence, cause) (ALERTS{alertstate="firing"})
+        exp_samples:
+          - {labels: '{alertname="NextvalReadersStalled", sequence="events", cause="no_row"}', value: 1}

@@ -404,3 +404,19 @@ groups:
           description: >-
             Each such number is a gap until you restore its row or void it. The log names each number.
             See docs/incidents/held-documents.md#a-number-that-stays-open.
+
+      # The metric has the duration, so the rule needs no delay that a new cause would restart.
+      - alert: NextvalReadersStalled
+        expr: |
+          max by (job, database, table, sequence, cause) (
+            nextval_stall_number and nextval_stall_seconds > 60
+          )
+        labels:
+          severity: critical
+        annotations:
+          summary: >-
+            The readers of {{ $labels.sequence }} wait at the number {{ $value | printf "%.0f" }}:
+            {{ $labels.cause }} in {{ $labels.table }}
+          description: >-
+            No reader of the event log advances while this number is open. The log of the numbering
+            has the row, the error and the remedy. See docs/develop/event-log.md#stalls.

@@ -3,10 +3,12 @@ package io.nextval.server.cli;
 import io.nextval.numbering.ledger.UrlConnector;
 import io.nextval.server.cli.connect.Target;
 import io.nextval.server.cli.number.Jobs;
+import io.nextval.server.cli.number.LostEvents;
 import io.nextval.server.cli.number.NumberService;
 import io.nextval.server.cli.number.Release;
 import io.nextval.server.cli.number.Resources;
 import io.nextval.server.cli.number.Shutdown;
+import io.nextval.server.cli.number.Span;
 import io.nextval.server.cli.options.ColumnOptions;
 import io.nextval.server.cli.options.ConnectionOptions;
 import io.nextval.server.cli.options.DatabaseLoginOptions;
@@ -89,7 +91,8 @@ final class NumberCommand implements Callable<Integer> {
     @Option(
             names = "--dry-run",
             description =
-                    "Show how many rows are due, and the first and last number that each counter would give.")
+                    "Show how many rows are due, and the first and last number that each counter would give."
+                            + " With --void-lost, show what it would void.")
     private boolean dryRun;
 
     @Option(names = "--held", description = "List the rows that are held, and change nothing.")
@@ -109,6 +112,21 @@ final class NumberCommand implements Callable<Integer> {
                     "With same, the released row is the document that had the number, and gets it"
                             + " back. With new, it is another document, and gets a new number.")
     private Release.@Nullable Decision decision;
+
+    @Option(
+            names = "--void-lost",
+            description =
+                    "Void the open numbers of an event log whose rows no table has, as after a"
+                            + " failover of a database. Describe all tables of the sequence.")
+    private boolean voidsLost;
+
+    @Option(
+            names = "--lost",
+            paramLabel = "FIRST-LAST",
+            description =
+                    "With --void-lost, confirm that the missing events with these settled numbers"
+                            + " are lost, and not in a table that you have left out. You can repeat it.")
+    private List<String> lost = new ArrayList<>();
 
     @Option(
             names = "--timeout",
@@ -131,6 +149,7 @@ final class NumberCommand implements Callable<Integer> {
         boolean isJob = checkMode();
         Duration pause = interval == null ? null : seconds(interval, "--interval");
         Duration patience = timeout == null ? TIMEOUT : seconds(timeout, "--timeout");
+        List<Span> spans = lost.stream().map(NumberCommand::span).toList();
         HostPort address = http == null ? null : address(http);
         Target target =
                 connection.target(passwords.get("Password: ", streams, environment), environment);
@@ -149,7 +168,9 @@ final class NumberCommand implements Callable<Integer> {
             } catch (SQLException e) {
                 throw ConnectionOptions.connectionFailure(target, e);
             }
-            if (decision != null) {
+            if (voidsLost) {
+                return new LostEvents(resources, streams).run(spans, dryRun);
+            } else if (decision != null) {
                 new Release(resources, described.get(0), streams).run(released, decision, patience);
                 return StartupException.EXIT_OK;
             }
@@ -160,8 +181,16 @@ final class NumberCommand implements Callable<Integer> {
 
     /** Returns whether the command ends by itself. */
     private boolean checkMode() {
-        long modes = Stream.of(once || dryRun, held, !released.isEmpty()).filter(on -> on).count();
-        if (modes > 1) {
+        long modes =
+                Stream.of(once || dryRun || voidsLost, held, !released.isEmpty())
+                        .filter(on -> on)
+                        .count();
+        if (voidsLost && (modes > 1 || once || timeout != null)) {
+            throw DatabaseOptions.usage(
+                    "--void-lost cannot be combined with --once, --held, --release or --timeout");
+        } else if (!voidsLost && !lost.isEmpty()) {
+            throw DatabaseOptions.usage("--lost applies only to --void-lost; leave it out");
+        } else if (modes > 1) {
             throw DatabaseOptions.usage(
                     "--held and --release cannot be combined with each other, --once or --dry-run");
         } else if (released.isEmpty() != (decision == null)) {
@@ -221,6 +250,17 @@ final class NumberCommand implements Callable<Integer> {
                     "bad value " + value + " for " + option + "; allowed: 0.01 to 86400 seconds");
         }
         return Duration.ofMillis(Math.round(value * 1_000));
+    }
+
+    private static Span span(String text) {
+        Span span = Span.parse(text);
+        if (span == null) {
+            throw DatabaseOptions.usage(
+                    "bad value "
+                            + text
+                            + " for --lost; write the first and the last number, as in 1200-1457");
+        }
+        return span;
     }
 
     private static HostPort address(String text) {

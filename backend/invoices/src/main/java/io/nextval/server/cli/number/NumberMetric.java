@@ -47,7 +47,15 @@ enum NumberMetric {
     DOCUMENTS_OLDEST_SECONDS(
             "How long the oldest document has been waiting",
             Math::max,
-            status -> status.summary().oldestSeconds());
+            status -> status.summary().oldestSeconds()),
+    STALL_NUMBER(
+            "The open number at which the readers of an event log wait, or 0",
+            Math::max,
+            status -> status.stall() == null ? 0 : status.stall().number()),
+    STALL_SECONDS(
+            "How long the number at which the readers wait has been open, or 0",
+            Math::max,
+            status -> status.stall() == null ? 0 : status.stall().seconds());
 
     private final String help;
 
@@ -86,7 +94,7 @@ enum NumberMetric {
             for (TableStatus table : tables) {
                 double sample = metric.value.applyAsDouble(table);
                 if (table.isUp() || sample > 0 || !metric.isOfBacklog()) {
-                    samples.merge(labels(table), sample, metric.merge::applyAsDouble);
+                    samples.merge(metric.labels(table), sample, metric.merge::applyAsDouble);
                 }
             }
             samples.forEach((labels, sample) -> page.append(name + labels + ' ' + sample + '\n'));
@@ -94,12 +102,14 @@ enum NumberMetric {
         return page.toString();
     }
 
-    private static String labels(TableStatus status) {
-        return "{database=%s,table=%s,sequence=%s}"
+    private String labels(TableStatus status) {
+        Stall stall = name().startsWith("STALL_") ? status.stall() : null;
+        return "{database=%s,table=%s,sequence=%s%s}"
                 .formatted(
                         quoted(status.table().database().shown()),
                         quoted(status.table().name()),
-                        quoted(status.table().sequenceName().readable()));
+                        quoted(status.table().sequenceName().readable()),
+                        stall == null ? "" : ",cause=" + quoted(stall.diagnosis().cause().label()));
     }
 
     private static String quoted(String text) {

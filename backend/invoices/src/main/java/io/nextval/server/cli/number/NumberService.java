@@ -1,5 +1,6 @@
 package io.nextval.server.cli.number;
 
+import io.nextval.numbering.SequenceName;
 import io.nextval.numbering.numberer.Backlog.Summary;
 import io.nextval.numbering.numberer.Numberer;
 import io.nextval.numbering.workers.Workers;
@@ -11,10 +12,12 @@ import org.jspecify.annotations.Nullable;
 
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 
 /**
  * Numbers tables until the shutdown. Each table starts by itself, so a database that is down delays
@@ -30,6 +33,7 @@ public final class NumberService {
     private final Shutdown shutdown;
     private final List<Table> tables;
     private final Map<DatabasePool, CommitListener> listeners = new ConcurrentHashMap<>();
+    private final Map<SequenceName, StallWatch> watches = new HashMap<>();
 
     private static final class Table {
         final InvoiceTable described;
@@ -51,6 +55,16 @@ public final class NumberService {
         this.interval = interval;
         this.shutdown = shutdown;
         this.tables = resources.tables().stream().map(Table::new).toList();
+        resources.tables().stream()
+                .filter(InvoiceTable::isEventLog)
+                .collect(Collectors.groupingBy(InvoiceTable::sequenceName))
+                .forEach(
+                        (name, log) ->
+                                watches.put(name, new StallWatch(resources, log, this::numberer)));
+    }
+
+    private @Nullable Numberer numberer(InvoiceTable described) {
+        return tables.get(resources.tables().indexOf(described)).numberer;
     }
 
     /**
@@ -66,6 +80,9 @@ public final class NumberService {
             }
             for (Table table : tables) {
                 DaemonThreads.unstarted("start", () -> start(table, workers)).start();
+            }
+            for (StallWatch watch : watches.values()) {
+                DaemonThreads.unstarted("stalls", () -> watch.run(shutdown)).start();
             }
             shutdown.await();
         }
@@ -138,11 +155,14 @@ public final class NumberService {
     private TableStatus status(Table table) {
         Numberer numberer = table.numberer;
         CommitListener listener = listeners.get(resources.pool(table.described));
+        StallWatch watch = watches.get(table.described.sequenceName());
+        Stall stall = watch == null ? null : watch.stall();
         return new TableStatus(
                 table.described,
                 numberer != null && !numberer.isFailing(),
                 listener != null && listener.isListening(),
                 table.announced.get(),
-                numberer == null ? Summary.EMPTY : numberer.summary());
+                numberer == null ? Summary.EMPTY : numberer.summary(),
+                stall != null && stall.concerns(table.described) ? stall : null);
     }
 }

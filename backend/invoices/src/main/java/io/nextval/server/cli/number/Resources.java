@@ -60,8 +60,12 @@ public final class Resources implements AutoCloseable {
         return cluster;
     }
 
+    AccountCalls accounts() {
+        return new AccountCalls(cluster, log);
+    }
+
     Ledger ledger() {
-        return new ClusterLedger(new AccountCalls(cluster, log), new KeyedDraws(cluster, log));
+        return new ClusterLedger(accounts(), new KeyedDraws(cluster, log));
     }
 
     /** Returns the check that all tables of this table's sequence share. */

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 
 /**
  * Serves the health checks and the metrics of a {@link NumberService}. It requires no login, so it
- * shows names and counts, but no row, number or error message.
+ * shows names, counts and the number of a stall, but no row or error message.
  */
 final class StatusPort implements AutoCloseable {
     private static final SecurityConfig WITHOUT_LOGIN =

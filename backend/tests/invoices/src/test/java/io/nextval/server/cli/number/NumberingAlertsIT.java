@@ -39,6 +39,7 @@ final class NumberingAlertsIT {
     private static final Path DASHBOARD = CONF.resolve("grafana/nextval.json");
     private static final String DOWN = "NextvalNumberingDown";
     private static final String BEHIND = "NextvalNumberingBehind";
+    private static final String STALLED = "NextvalReadersStalled";
     private static final List<String> OF_ROWS =
             List.of("NextvalDocumentsHeld", "NextvalDocumentsRefused", "NextvalDocumentsMissing");
 
@@ -47,7 +48,7 @@ final class NumberingAlertsIT {
         String rules = Files.readString(RULES).split("- name: nextval-numbering", -1)[1];
         assertThat(all("- alert: (\\w+)", rules))
                 .hasSameElementsAs(
-                        Stream.concat(Stream.of(DOWN, BEHIND), OF_ROWS.stream()).toList());
+                        Stream.concat(Stream.of(DOWN, BEHIND, STALLED), OF_ROWS.stream()).toList());
         assertThat(all("(nextval_\\w+)", rules + queries()))
                 .isNotEmpty()
                 .isSubsetOf(
@@ -110,6 +111,28 @@ final class NumberingAlertsIT {
         }
     }
 
+    @Test
+    @Tag("nightly")
+    void theAlertOfAStallNamesItsNumberAndCause(@TempDir Path directory) throws Exception {
+        assumeTrue(Prometheus.programs().isPresent(), "no Prometheus in -Dnextval.prometheus");
+        try (Servers servers = new Servers(directory)) {
+            AttachedLog log = AttachedLog.create(servers, "stalled", "stalled", false);
+            log.draw();
+            try (Copy copy = new Copy(log.shop());
+                    Prometheus prometheus = watch(directory, copy)) {
+                eventually(
+                        () ->
+                                assertThat(prometheus.firing())
+                                        .filteredOn(alert -> alert.name().equals(STALLED))
+                                        .map(alert -> alert.annotations().get("summary"))
+                                        .containsExactly(
+                                                "The readers of public.stalled wait at the number 1: no_row in outbox"));
+                assertThat(log.shop().run("--void-lost").code()).isZero();
+                expect(prometheus, List.of());
+            }
+        }
+    }
+
     /** The row becomes due while another transaction keeps the numbering from locking it. */
     private static void expectDelayByALock(Shop shop, Prometheus prometheus) throws SQLException {
         try (Connection other = DriverManager.getConnection(shop.servers().database(shop.name()));
@@ -127,7 +150,8 @@ final class NumberingAlertsIT {
                 directory.resolve("rules.yml"),
                 Files.readString(RULES)
                         .replaceAll("for: \\w+", "for: 2s")
-                        .replace("oldest_seconds > 60", "oldest_seconds > 2"));
+                        .replace("oldest_seconds > 60", "oldest_seconds > 2")
+                        .replace("stall_seconds > 60", "stall_seconds > 2"));
         String manual = Files.readString(Shop.ROOT.resolve("docs/operate/number-service.md"));
         String job = all("(?s)```yaml\n(.*?)```", manual).get(0);
         return new Prometheus(
