@@ -1,6 +1,7 @@
 """Prints the events of several outbox tables in the order of their numbers."""
 import argparse
 import json
+import re
 import select
 import sys
 import time
@@ -10,13 +11,29 @@ import psycopg2
 import psycopg2.extensions
 
 BATCH = 1000
-POLL_SECONDS = 0.1
 RETRY_SECONDS = 1
+STALL_SECONDS = 5
 ANSWER_SECONDS = 15
+ACCOUNTS = """SELECT number, last_number, state, key,
+                     extract(epoch FROM drawn_at), extract(epoch FROM now())
+                FROM nextval.numbers
+               WHERE sequence_schema = current_schema AND sequence_name = 'events' """
 
 
 class BrokenLog(Exception):
-    """The tables do not have exactly one event for a number that is neither open nor void."""
+    """A number is on two rows, or its event is gone."""
+
+
+class Reports:
+    """Prints why the reader waits, but not the same text twice in a row."""
+
+    def __init__(self):
+        self.last = None
+
+    def say(self, text):
+        if text and text != self.last:
+            print(text, file=sys.stderr, flush=True)
+        self.last = text
 
 
 def wait(connection):
@@ -28,83 +45,197 @@ def wait(connection):
             raise psycopg2.OperationalError(f"no answer within {ANSWER_SECONDS} seconds")
 
 
-def connect(stack, urls):
+def connect(stack, url):
     psycopg2.extensions.set_wait_callback(None)  # with one, libpq ignores connect_timeout
-    connections = [stack.enter_context(closing(psycopg2.connect(url))) for url in urls]
+    settings = {"connect_timeout": ANSWER_SECONDS, **psycopg2.extensions.parse_dsn(url)}
+    connection = stack.enter_context(closing(psycopg2.connect(**settings)))
     psycopg2.extensions.set_wait_callback(wait)
-    for connection in connections:
-        connection.autocommit = True  # each query must see the latest commits
-    return connections
+    connection.autocommit = True  # each query must see the latest commits
+    return connection
 
 
 def query(connection, sql, *values):
     with connection.cursor() as cursor:
         cursor.execute(sql, values)
-        return cursor.fetchall()
+        return cursor.fetchall() if cursor.description else None
 
 
-def read(cluster, databases, after, last):
-    """Yields each number up to last, which must be settled, with its event or None if void."""
-    events = {}
+def sleep(databases, seconds):
+    """Returns when the numbering has settled something. The time covers a lost notification."""
+    if not any(database.notifies for database in databases):
+        for database in select.select(databases, [], [], seconds)[0]:
+            database.poll()
     for database in databases:
-        sql = "SELECT number, payload FROM outbox WHERE number > %s AND number <= %s"
-        for number, payload in query(database, sql, after, last):
+        database.notifies.clear()
+
+
+def account(cluster, condition, *values):
+    """Returns the first account that fulfils the condition, or None."""
+    rows = query(cluster, f"{ACCOUNTS} {condition} ORDER BY number LIMIT 1", *values)
+    return rows[0] if rows else None
+
+
+def row_of(databases, key):
+    """Returns a name, the number and the database of the row of an account's key, or None."""
+    if match := re.match(r"row@key:([0-9a-f-]{36})", key or ""):
+        for database in databases:
+            sql = "SELECT id, number FROM outbox WHERE nextval_key = %s"
+            for row_id, number in query(database, sql, match[1]):
+                return f"row {row_id} in {database.info.dbname}", number, database
+    return None
+
+
+def purged(databases, settled):
+    """Returns the last number that a purge may have reached. Each table has its own purge."""
+    least = [query(database, "SELECT min(number) FROM outbox")[0][0] for database in databases]
+    return min(settled, max((number - 1 for number in least if number), default=settled))
+
+
+def fetch(databases, after, settled):
+    """Returns the next events by their numbers, and the number up to which they are complete."""
+    events, last = {}, settled
+    sql = """SELECT number, payload FROM outbox
+              WHERE number > %s AND number <= %s ORDER BY number LIMIT %s"""
+    for database in databases:
+        rows = query(database, sql, after, last, BATCH)
+        for number, payload in rows:
             if number in events:
                 raise BrokenLog(f"two rows have the number {number}; run nextval audit")
             events[number] = (database.info.dbname, payload)
-    for number in range(after + 1, last + 1):
-        if number not in events and not is_void(cluster, number):
-            raise BrokenLog(
-                f"no table has event {number}; check that you have named every database,"
-                f" or continue without the event with --after {number}"
-            )
-        yield number, events.get(number)
+        if len(rows) == BATCH:
+            last = rows[-1][0]
+    return {number: events[number] for number in sorted(events) if number <= last}, last
 
 
-def is_void(cluster, number):
-    sql = """SELECT 1 FROM nextval.numbers
-              WHERE sequence_schema = current_schema AND sequence_name = 'events'
-                AND number = %s AND state = 'void'"""
-    return bool(query(cluster, sql, number))
+def passable(cluster, databases, number, lost, reports):
+    """Takes a number that no row has. Returns up to where the reader may pass, or None to wait."""
+    first, last, state, key, *_ = account(cluster, "AND last_number >= %s", number) or [None] * 4
+    if first is None or first > number:
+        last, state, key = first - 1 if first else sys.maxsize, "forgotten", None
+    if state in ("void", "skipped"):
+        return last
+    row = row_of(databases, key)
+    if row and row[1] in (None, number):
+        reports.say(f"waiting at event {number}: {row[0]} must get its number back")
+        return None
+    for low, high in lost:
+        if low <= number <= high:
+            return min(last, high)
+    if state == "forgotten":
+        raise BrokenLog(
+            f"event {number} was purged before this reader had it;"
+            " to begin at the oldest remaining event, leave out --after"
+        )
+    raise BrokenLog(
+        f"no table has event {number}; check that you have named every database. After a failover"
+        " or a purge, nextval number --void-lost --dry-run shows the numbers to pass with --lost"
+    )
 
 
-def follow(nodes, urls, after, once=False):
+def read(cluster, databases, after, settled, lost, reports):
+    """Yields each new position with its event or None, until settled or until it must wait."""
+    while after < settled:
+        events, last = fetch(databases, after, settled)
+        for number, event in [*events.items(), (last + 1, None)]:
+            while after < number - 1:
+                passed = passable(cluster, databases, after + 1, lost, reports)
+                if passed is None:
+                    return
+                after = min(passed, number - 1)
+                yield after, None
+            if event:
+                after = number
+                yield number, event
+
+
+def stalled(cluster):
+    """Returns the number and the key of the first open account, unless that is young."""
+    if first := account(cluster, "AND state = 'open'"):
+        number, _, _, key, drawn, now = first
+        if drawn is None or now - drawn >= STALL_SECONDS:
+            return number, key
+    return None
+
+
+def explain(cluster, databases):
+    """Says which open number stops the log, and why. Returns None if none does."""
+    stall = stalled(cluster)
+    if not stall:
+        return None
+    number, key = stall
+    name, stored, database = row_of(databases, key) or (None, None, None)
+    locker = """SELECT pid FROM outbox JOIN pg_locks ON transactionid = outbox.xmax AND granted
+                 WHERE nextval_key = %s"""
+    if not name:
+        cause = "no table has its row; if a failover has lost it, run nextval number --void-lost"
+    elif stored is not None:
+        cause = f"{name} has the number {stored}, but the numbering has not settled it"
+    elif pids := query(database, locker, key.split(":")[1][:36]):
+        cause = f"{name} is locked by the process {pids[0][0]}"
+    else:
+        cause = f"{name} lacks it; the numbering is down, or its log says why the UPDATE fails"
+    return f"waiting at the open number {number}: {cause}"
+
+
+def follow(nodes, urls, after=None, once=False, lost=(), poll_seconds=1):
     """Yields the number, the database and the payload of each later event, through any outage."""
+    reports = Reports()
     while True:
+        stall = None
         try:
             with ExitStack() as stack:
-                cluster, *databases = connect(stack, [nodes, *urls])
+                cluster = connect(stack, nodes)
+                stall = stalled(cluster)
+                databases = [connect(stack, url) for url in urls]
+                for database in databases:
+                    query(database, "LISTEN nextval_settled")  # a standby refuses this
+                stall, checked = None, time.monotonic()
                 while True:
                     # Ask the cluster first: a number is settled only after its row has it.
                     settled = query(cluster, "SELECT settled('events')")[0][0] or 0
+                    if after is None:
+                        after, lost = 0, [*lost, (1, purged(databases, settled))]
                     if settled > after:
-                        last = min(settled, after + BATCH)
-                        for after, event in read(cluster, databases, after, last):
+                        for after, event in read(cluster, databases, after, settled, lost, reports):
+                            reports.say(None)
+                            checked = time.monotonic()
                             if event:
                                 yield after, *event
-                    elif once:
+                    if after >= settled and (once or time.monotonic() - checked >= STALL_SECONDS):
+                        reports.say(explain(cluster, databases))
+                        checked = time.monotonic()
+                    if once and after >= settled:
                         return
-                    else:
-                        time.sleep(POLL_SECONDS)
+                    sleep(databases, poll_seconds)
         except psycopg2.ProgrammingError:
             raise  # a missing table, sequence or privilege
         except psycopg2.Error as problem:
             if once:
                 raise
-            print(f"retrying: {problem}".strip(), file=sys.stderr)
+            action = f"waiting at the open number {stall[0]}" if stall else "retrying"
+            reports.say(f"{action}: {problem}".strip())
             time.sleep(RETRY_SECONDS)
+
+
+def span(text):
+    first, last = text.split("-")
+    return int(first), int(last)
 
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--after", type=int, default=0, help="the last number that was processed")
-    parser.add_argument("--once", action="store_true", help="exit at the end of the log")
-    parser.add_argument("nodes", help="the libpq URL of the cluster")
-    parser.add_argument("databases", nargs="+", help="the libpq URL of each database's primary")
+    add = parser.add_argument
+    add("--after", type=int, help="the last processed number; default: before the oldest event")
+    add("--lost", type=span, action="append", default=[], metavar="FIRST-LAST",
+        help="pass those of these numbers whose events are gone")
+    add("--once", action="store_true", help="exit at the end of the log")
+    add("--poll", type=float, default=1, metavar="SECONDS", help="the wait for a notification")
+    add("nodes", help="the libpq URL of the cluster")
+    add("databases", nargs="+", help="the libpq URL of each database's primary")
     options = parser.parse_args()
     try:
         for number, database, payload in follow(
-            options.nodes, options.databases, options.after, options.once
+            options.nodes, options.databases, options.after, options.once, options.lost, options.poll
         ):
             print(number, database, json.dumps(payload), flush=True)
     except (BrokenLog, psycopg2.Error) as problem:

@@ -22,10 +22,11 @@ sequence = events
 table = outbox
 key-column = nextval_key
 number-column = number
+event-log = true
 END
 done
 set -- --table-file "$folder/orders.table" --table-file "$folder/payments.table"
-nextval attach "$url" "$@" --sequence-options "" --apply >&2
+nextval attach "$url" "$@" --apply >&2
 
 # In production, one `nextval number` runs all the time, without --once.
 event="INSERT INTO outbox (payload) VALUES"

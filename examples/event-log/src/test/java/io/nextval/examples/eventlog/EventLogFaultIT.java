@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
+import static java.util.Objects.requireNonNull;
+
+import io.nextval.examples.eventlog.Writers.Event;
 import io.nextval.examples.harness.Readme;
 import io.nextval.examples.harness.Run;
 import io.nextval.testkit.Clusters;
@@ -27,13 +30,17 @@ import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.stream.LongStream;
 
 /** The reader prints every committed event once and in order, whatever is killed. */
@@ -58,46 +65,187 @@ final class EventLogFaultIT {
     }
 
     @Test
-    void theReaderMissesNoEvent() throws Exception {
-        assumeThat(shell(PYTHON + " -c 'import psycopg2' && psql -V").exitCode())
-                .as("psql and psycopg2 are installed")
-                .isZero();
-        TestCluster cluster = startCluster();
+    void theReaderGetsEveryEventInThePromisedOrder() throws Exception {
+        TestCluster cluster = startCluster(3);
         try (EmbeddedPostgres server = EmbeddedPostgres.builder().setPGStartupWait(LIMIT).start()) {
-            variables.put("PGPORT", Integer.toString(server.getPort()));
-            Readme readme = Readme.ofThisModule();
-            readme.assertShows(readme.run(variables));
-            List<String> urls =
-                    DATABASES.stream().map(name -> server.getJdbcUrl("postgres", name)).toList();
-
-            Process reader = follow();
-            long committed = 3;
+            List<String> urls = runExample(server);
+            Process reader = follow("");
+            Map<String, Event> events;
             try (Writers writers = new Writers(urls, Seed.next("EventLogFaultIT"))) {
                 killAndFreeze(cluster);
-                committed += writers.stop();
+                events = writers.stop();
             }
-            long last = committed;
+            long last = 3L + events.size();
             await().atMost(LIMIT).until(() -> printed().size() >= last);
             assertThat(printed()).isEqualTo(stored(urls));
             assertThat(printed().stream().map(EventLogFaultIT::numberOf))
                     .isEqualTo(LongStream.rangeClosed(1, last).boxed().toList());
             assertThat(reader.isAlive()).isTrue();
-
-            waitsAtAnOpenNumberAndPassesAVoidOne(cluster, urls, last);
-            Sql.execute(urls.get(1), "DELETE FROM outbox WHERE number = 2");
-            Run stopped = readOnce(0);
-            assertThat(stopped.output()).hasLineCount(1);
-            assertThat(stopped.errors()).contains("no table has event 2");
-            assertThat(stopped.exitCode()).isOne();
-            Run twice = shell(reader("--once") + " dbname=orders");
-            assertThat(twice.errors()).contains("two rows have the number");
-            assertThat(twice.exitCode()).isOne();
+            for (String database : DATABASES) {
+                assertOrder(
+                        printed().stream()
+                                .skip(3)
+                                .map(line -> line.split(" ", -1))
+                                .filter(words -> words[1].equals(database))
+                                .map(words -> requireNonNull(events.get(words[2])))
+                                .toList());
+            }
         }
     }
 
-    private TestCluster startCluster() {
-        TestCluster cluster = clusters.prepare(3);
-        List<String> hosts = FreePorts.next(3).stream().map(port -> "127.0.0.1:" + port).toList();
+    private static void assertOrder(List<Event> byNumber) {
+        assertThat(byNumber).hasSizeGreaterThan(100);
+        for (int i = 0; i < byNumber.size(); i++) {
+            Event event = byNumber.get(i);
+            assertThat(byNumber.stream().skip(i).filter(later -> later.precedes(event)).toList())
+                    .as("the events that %s has overtaken", event)
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void theReaderSaysWhyItWaitsAndSkipsNothingByItself() throws Exception {
+        String cluster = startCluster(1).url();
+        try (EmbeddedPostgres server = EmbeddedPostgres.builder().setPGStartupWait(LIMIT).start()) {
+            String orders = runExample(server).get(0);
+            Run twice = shell(reader("--once") + " dbname=orders");
+            assertThat(twice.errors()).contains("two rows have the number");
+            assertThat(twice.exitCode()).isOne();
+
+            wakesWhenARowHasItsNumberBack(orders);
+            reportsAnOpenNumber(cluster, orders);
+            passesOnlyTheLossesThatItIsToldOf(cluster, orders);
+            beginsAfterAPurge(cluster, orders);
+            passesSkippedNumbers(cluster, orders);
+        }
+    }
+
+    /** The reader does not poll, so only the notifications can have woken it. */
+    private void wakesWhenARowHasItsNumberBack(String orders) throws Exception {
+        Sql.execute(
+                orders,
+                "BEGIN; SET LOCAL nextval.correction = 'on'; UPDATE outbox SET number = NULL WHERE number = 3; COMMIT");
+        Process reader = follow("--poll 3600");
+        awaitReport("waiting at event 3: row 3 in orders must get its number back");
+        assertThat(printed()).hasSize(2);
+        numbering(0, "--once");
+        await().atMost(LIMIT).until(() -> printed().size() == 3);
+        Sql.execute(orders, "INSERT INTO outbox (payload) VALUES ('4')");
+        numbering(0, "--once");
+        await().atMost(LIMIT).until(() -> printed().contains("4 orders 4"));
+        reader.destroyForcibly().waitFor();
+    }
+
+    private void reportsAnOpenNumber(String cluster, String orders) throws Exception {
+        UUID key = draw(cluster);
+        draw(cluster);
+        Sql.execute(
+                orders, "INSERT INTO outbox (payload, nextval_key) VALUES ('5', '" + key + "')");
+        Process reader;
+        try (Connection other = DriverManager.getConnection(orders);
+                Statement lock = other.createStatement()) {
+            other.setAutoCommit(false);
+            lock.execute("SELECT 1 FROM outbox WHERE number IS NULL FOR UPDATE");
+            reader = follow("--after 4");
+            awaitReport("waiting at the open number 5: row 5 in orders is locked by the process");
+        }
+        awaitReport("waiting at the open number 5: row 5 in orders lacks it");
+        Sql.execute(orders, "INSERT INTO outbox (payload) VALUES ('7')");
+        numbering(0, "--once");
+        awaitReport("waiting at the open number 6: no table has its row");
+
+        Sql.execute(orders, "ALTER DATABASE payments ALLOW_CONNECTIONS false");
+        Sql.execute(
+                orders,
+                "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = 'payments'");
+        awaitReport("waiting at the open number 6: connection");
+        Sql.execute(orders, "ALTER DATABASE payments ALLOW_CONNECTIONS true");
+
+        assertThat(printed()).containsExactly("5 orders 5");
+        numbering(0, "--void-lost");
+        await().atMost(LIMIT).until(() -> printed().equals(List.of("5 orders 5", "7 orders 7")));
+        reader.destroyForcibly().waitFor();
+    }
+
+    private void passesOnlyTheLossesThatItIsToldOf(String cluster, String orders) throws Exception {
+        draw(cluster);
+        Sql.execute(cluster, "SELECT settle('events', 8)");
+        Sql.execute(orders, "INSERT INTO outbox (payload) VALUES ('9')");
+        numbering(0, "--once");
+        assertStops("--after 7", "no table has event 8");
+        assertThat(numbering(1, "--void-lost")).contains("--lost 8-8");
+
+        Sql.execute(
+                cluster, "ALTER SEQUENCE events KEEP KEYS '1 second' SUMMARIZE AFTER '1 second'");
+        String whole = "SELECT 1 FROM nextval.numbers WHERE state = 'settled'";
+        await().atMost(LIMIT).until(() -> Sql.rows(cluster, whole).isEmpty());
+        assertStops("--after 7", "no table has event 8");
+        assertThat(shell(reader("--once --after 5 --lost 7-9")))
+                .isEqualTo(new Run(0, "7 orders 7\n9 orders 9\n", ""));
+    }
+
+    private void beginsAfterAPurge(String cluster, String orders) throws Exception {
+        purge(cluster, orders, 4);
+        assertThat(shell(reader("--once --lost 8-8")))
+                .isEqualTo(new Run(0, "5 orders 5\n7 orders 7\n9 orders 9\n", ""));
+        purge(cluster, orders, 9);
+        assertThat(shell(reader("--once"))).isEqualTo(new Run(0, "", ""));
+        assertStops("--after 7", "event 8 was purged");
+    }
+
+    /** A restore of the cluster skips so many. */
+    private void passesSkippedNumbers(String cluster, String orders) throws Exception {
+        Sql.execute(cluster, "SELECT advance('events', 90000000000)");
+        Sql.execute(
+                orders, "INSERT INTO outbox (payload) SELECT '0' FROM generate_series(1, 1500)");
+        numbering(0, "--once");
+        assertThat(shell(reader("--once --after 9")).output())
+                .startsWith("90000000001 orders 0\n")
+                .hasLineCount(1500);
+    }
+
+    private static void purge(String cluster, String orders, long last) throws SQLException {
+        for (String url : List.of(orders, orders.replace("/orders", "/payments"))) {
+            Sql.execute(url, "DELETE FROM outbox WHERE number <= " + last);
+        }
+        Sql.execute(cluster, "SELECT forget('events', " + last + ")");
+    }
+
+    /** Draws as the numbering does, and returns the key of the row. */
+    private static UUID draw(String cluster) throws SQLException {
+        UUID key = UUID.randomUUID();
+        Sql.execute(cluster, "SELECT number_for('events', 'row@key:" + key + "')");
+        return key;
+    }
+
+    private void awaitReport(String text) {
+        await().atMost(LIMIT)
+                .untilAsserted(
+                        () -> assertThat(folder.resolve("reports")).content().contains(text));
+    }
+
+    private void assertStops(String options, String text) throws Exception {
+        Run run = shell(reader("--once " + options));
+        assertThat(run.errors()).contains(text);
+        assertThat(run.output()).isEmpty();
+        assertThat(run.exitCode()).isOne();
+    }
+
+    /** Runs the README's command, and returns the URLs of its databases. */
+    private List<String> runExample(EmbeddedPostgres server) throws Exception {
+        variables.put("PGPORT", Integer.toString(server.getPort()));
+        Readme readme = Readme.ofThisModule();
+        readme.assertShows(readme.run(variables));
+        return DATABASES.stream().map(name -> server.getJdbcUrl("postgres", name)).toList();
+    }
+
+    private TestCluster startCluster(int nodes) throws IOException, InterruptedException {
+        assumeThat(shell(PYTHON + " -c 'import psycopg2' && psql -V").exitCode())
+                .as("psql and psycopg2 are installed")
+                .isZero();
+        TestCluster cluster = clusters.prepare(nodes);
+        List<String> hosts =
+                FreePorts.next(nodes).stream().map(port -> "127.0.0.1:" + port).toList();
         for (int i = 0; i < hosts.size(); i++) {
             cluster.nodes().get(i).startBy(List.of("env", "NEXTVAL_POSTGRES=" + hosts.get(i)));
         }
@@ -139,18 +287,6 @@ final class EventLogFaultIT {
         }
     }
 
-    private void waitsAtAnOpenNumberAndPassesAVoidOne(
-            TestCluster cluster, List<String> urls, long last) throws Exception {
-        String open = Long.toString(Sql.next(cluster.url(), "events"));
-        Sql.execute(urls.get(0), "INSERT INTO outbox (payload) VALUES ('0')");
-        await().atMost(LIMIT)
-                .until(() -> stored(urls).size() > last && openNumbers(cluster).size() == 1);
-        assertThat(readOnce(last)).isEqualTo(new Run(0, "", ""));
-
-        Sql.execute(cluster.url(), "SELECT void('events', " + open + ", 'drawn by hand')");
-        assertThat(readOnce(last)).isEqualTo(new Run(0, (last + 2) + " orders 0\n", ""));
-    }
-
     private static List<String> openNumbers(TestCluster cluster) throws SQLException {
         return Sql.rows(
                 cluster.url(),
@@ -165,18 +301,25 @@ final class EventLogFaultIT {
     }
 
     private Process number() throws IOException {
-        Path command = Distribution.find().directory().resolve("bin/nextval");
+        return start(numberCommand(), Redirect.INHERIT, Redirect.INHERIT);
+    }
+
+    private String numbering(int exitCode, String option) throws IOException, InterruptedException {
+        Run run = shell(numberCommand() + ' ' + option);
+        assertThat(run.exitCode()).as("%s", run).isEqualTo(exitCode);
+        return run.output();
+    }
+
+    private static String numberCommand() {
+        return Distribution.find().directory().resolve("bin/nextval")
+                + " number \"$URL\" --table-file orders.table --table-file payments.table";
+    }
+
+    private Process follow(String options) throws IOException {
         return start(
-                command + " number \"$URL\" --table-file orders.table --table-file payments.table",
-                Redirect.INHERIT);
-    }
-
-    private Process follow() throws IOException {
-        return start(reader(""), Redirect.to(folder.resolve("printed").toFile()));
-    }
-
-    private Run readOnce(long after) throws IOException, InterruptedException {
-        return shell(reader("--once --after " + after));
+                reader(options),
+                Redirect.to(folder.resolve("printed").toFile()),
+                Redirect.to(folder.resolve("reports").toFile()));
     }
 
     private static String reader(String options) {
@@ -188,12 +331,12 @@ final class EventLogFaultIT {
         return Run.of(command, folder, variables);
     }
 
-    private Process start(String command, Redirect output) throws IOException {
+    private Process start(String command, Redirect output, Redirect errors) throws IOException {
         ProcessBuilder builder =
                 new ProcessBuilder("sh", "-c", "exec " + command)
                         .directory(folder.toFile())
                         .redirectOutput(output)
-                        .redirectError(Redirect.INHERIT);
+                        .redirectError(errors);
         builder.environment().putAll(variables);
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         Process process = builder.start();
