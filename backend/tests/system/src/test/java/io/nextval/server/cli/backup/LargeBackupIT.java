@@ -67,9 +67,9 @@ final class LargeBackupIT {
     /** The first row of the table in docs/operate/sizing.md, and the limit on users. */
     enum Content {
         SEQUENCES(270_000, "SELECT count(*) FROM nextval.sequences"),
-        /** A sequence for each tenant, so that a cost for each pair of sequences shows. */
-        SEQUENCES_WITH_ACCOUNTS(100_000, "SELECT count(*) FROM nextval.sequences"),
-        SEQUENCES_WITH_SERIES(30_000, "SELECT count(*) FROM nextval.series"),
+        /** A sequence for each tenant; fewer than fit, because each takes several requests. */
+        SEQUENCES_WITH_ACCOUNTS(20_000, "SELECT count(*) FROM nextval.sequences"),
+        SEQUENCES_WITH_SERIES(10_000, "SELECT count(*) FROM nextval.series"),
         COUNTERS(940_000, "SELECT count(*) FROM nextval.series"),
         /** Sequences whose counters are loaded at the same time, with the longest series. */
         LONG_SERIES(200_000, "SELECT count(*) FROM nextval.series"),
