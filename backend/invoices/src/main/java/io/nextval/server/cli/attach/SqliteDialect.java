@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /** The SQL of SQLite 3.35 and later. Stateless. */
 final class SqliteDialect implements Dialect {
     /** A trigger cannot read a session's state, but only one transaction writes at a time. */
-    static final String CORRECTIONS = "nextval_correction";
+    private static final String CORRECTIONS = "nextval_correction";
 
     private static final String CREATE_CORRECTIONS =
             "CREATE TABLE IF NOT EXISTS nextval_correction (began text NOT NULL DEFAULT CURRENT_TIMESTAMP)";

@@ -273,7 +273,7 @@ final class TablePlan {
         String names = judged.isEmpty() ? "none" : String.join(", ", judged);
         summary.add("Checked: the constraints and indexes on " + column + names + '.');
         checkTriggers(privileges.showTriggers(), isAttached);
-        summary.add(new UpdateCheck(target, findings).check(request.applies()));
+        summary.add(new UpdateCheck(target, migration, findings).check(request.applies()));
         summary.addAll(
                 new EventLogChecks(target, request.accepted(), findings)
                         .check(sequence.definition()));

@@ -16,7 +16,9 @@ import java.util.stream.Stream;
  * Those are the privileges; in PostgreSQL also the rules, and the replica identity of each
  * published partition; and in SQLite the tables and functions that the triggers name.
  */
-record UpdateCheck(TargetTable target, Findings findings) {
+record UpdateCheck(TargetTable target, Migration migration, Findings findings) {
+    private static final String POSTGRES_WAIT = "SET LOCAL lock_timeout = '2s'";
+
     /** The columns that the numbering sets, as SQL. */
     static List<String> columns(TargetTable target) {
         JdbcColumns columns = target.columns();
@@ -35,14 +37,17 @@ record UpdateCheck(TargetTable target, Findings findings) {
      */
     String check(boolean applies) throws SQLException {
         try {
-            for (String statement : statements()) {
-                List<List<String>> unused = target.readOnly(List.of(), "EXPLAIN " + statement);
-            }
+            explain();
         } catch (SQLException e) {
             String cause = target.described().database().words(e);
             String problem =
                     "the UPDATE that stores a number would fail: " + cause.replaceFirst("\\.$", "");
-            if (Privileges.isDenied(target, e)) {
+            if (target.dialect().isBusy(e)) {
+                findings.doubts.add(
+                        "another transaction has locked %s against writes, so the command cannot check the numbering's UPDATE. Run it again when that transaction has ended"
+                                .formatted(target.table()));
+                return "Not checked: whether the database allows the numbering's UPDATE.";
+            } else if (Privileges.isDenied(target, e)) {
                 (applies ? findings.harms : findings.notes)
                         .add(
                                 "%s. The numbering needs the primary, and a user with SELECT and UPDATE on %s"
@@ -50,11 +55,42 @@ record UpdateCheck(TargetTable target, Findings findings) {
                 return "Not checked: whether the database allows the numbering's UPDATE to another user.";
             } else if (Database.isOfServer(e)) {
                 throw e;
-            } else if (!cause.contains(SqliteDialect.CORRECTIONS)) { // the migration restores it
-                findings.harms.add(problem + remedy(cause));
+            } else if (mayRepair()) {
+                return "Not checked: the numbering's UPDATE, which fails with the present guard. Repeat the command after the migration.";
             }
+            findings.harms.add(problem + remedy(cause));
         }
         return "Checked: whether the database allows the numbering's UPDATE.";
+    }
+
+    /** It takes the table lock of any writer, and waits for that only briefly. */
+    private void explain() throws SQLException {
+        boolean isMySql = target.dialect() instanceof MySqlDialect;
+        List<String> first =
+                isMySql
+                        ? List.of(MySqlDialect.BRIEF_WAITS)
+                        : target.dialect() instanceof PostgresDialect
+                                ? List.of(POSTGRES_WAIT)
+                                : List.of();
+        try {
+            for (String statement : statements()) {
+                List<List<String>> unused = target.readOnly(first, "EXPLAIN " + statement);
+            }
+        } finally {
+            boolean unused = !isMySql || target.session().accepts(MySqlDialect.DEFAULT_WAITS);
+        }
+    }
+
+    /** Except in PostgreSQL, an outdated guard can be the cause, as after a rename of the table. */
+    private boolean mayRepair() {
+        return !(target.dialect() instanceof PostgresDialect)
+                && target.guard() != null
+                && migration.effective().stream()
+                        .flatMap(step -> step.statements().stream())
+                        .anyMatch(
+                                sql ->
+                                        sql.startsWith("DROP TRIGGER")
+                                                || sql.startsWith("CREATE TABLE"));
     }
 
     /** PostgreSQL would not check the partitions that a condition excludes. */

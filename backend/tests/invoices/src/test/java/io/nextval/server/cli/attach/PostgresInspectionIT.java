@@ -145,7 +145,8 @@ final class PostgresInspectionIT extends AttachFixture {
             statement.execute("ALTER DATABASE locked SET default_transaction_read_only = on");
             other.setAutoCommit(false);
             statement.execute("LOCK TABLE invoice IN EXCLUSIVE MODE");
-            assertThat(site.run(1, "attach", site.invoice(YEARLY))).contains("has_number refuses");
+            assertThat(site.run(1, "attach", site.invoice(YEARLY)))
+                    .contains("has_number refuses", "has locked invoice against writes");
         }
     }
 
