@@ -22,6 +22,9 @@ abstract class EventLogDrill {
     static final String PAYMENTS = "payments";
     static final String CREATE = "CREATE SEQUENCE events WITH ACCOUNTS";
 
+    static final String SUMMARIZE =
+            "ALTER SEQUENCE events KEEP KEYS '1 second' SUMMARIZE AFTER '1 second'";
+
     private final String prefix = "jdbc:h2:mem:" + UUID.randomUUID();
 
     @SuppressWarnings("NullAway.Init")
@@ -95,10 +98,14 @@ abstract class EventLogDrill {
     }
 
     void summarize() throws SQLException {
-        drill.sql("ALTER SEQUENCE events KEEP KEYS '1 second' SUMMARIZE AFTER '1 second'");
+        drill.sql(SUMMARIZE);
+        awaitSummaries();
+        drill.sql("ALTER SEQUENCE events NO SUMMARIZE KEEP KEYS '1 day'");
+    }
+
+    void awaitSummaries() {
         await().atMost(Duration.ofSeconds(30))
                 .until(() -> drill.accounts().stream().noneMatch(row -> row.contains("settled")));
-        drill.sql("ALTER SEQUENCE events NO SUMMARIZE KEEP KEYS '1 day'");
     }
 
     long ask(String query) throws SQLException {

@@ -4,10 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.server.cli.documents.Takeover;
 
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+
+import java.nio.file.Files;
+import java.nio.file.StandardOpenOption;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** {@code nextval audit} on an event log whose oldest events are deleted. */
 @Timeout(120)
@@ -32,6 +38,36 @@ final class PurgedLogAuditIT extends EventLogDrill {
                 .contains("discrepancies: 3.", "has number 33 too")
                 .containsPattern(HOLE.formatted(28))
                 .containsPattern(HOLE.formatted(40));
+    }
+
+    /** A function of H2, with which a test acts while the audit reads a table. */
+    public static final class Meanwhile {
+        private static final AtomicReference<@Nullable Executable> ACTION = new AtomicReference<>();
+
+        private Meanwhile() {}
+
+        public static boolean act() throws Throwable {
+            Executable action = ACTION.getAndSet(null);
+            if (action != null) {
+                action.execute();
+            }
+            return true;
+        }
+    }
+
+    @Test
+    void theLogMayGrowAndBeSummarizedDuringTheAudit() throws Exception {
+        addInTurns(1);
+        db(PAYMENTS, "CREATE ALIAS meanwhile FOR '" + Meanwhile.class.getName() + ".act'");
+        Files.writeString(drill.file(PAYMENTS), "where = meanwhile()", StandardOpenOption.APPEND);
+        drill.sql(SUMMARIZE);
+        Meanwhile.ACTION.set(
+                () -> {
+                    add(ORDERS, 3);
+                    awaitSummaries();
+                });
+
+        assertThat(drill.audit(0)).contains("13 settled", "Documents: 10;");
     }
 
     @Test
