@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.UUID;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The ways in which a column can hold the UUID that is a row's key. */
@@ -29,10 +28,9 @@ public enum KeyType {
 
     private static final int BYTES = 16;
 
-    /** Only what {@link #spellings} finds again. */
-    private static final Pattern SPELLING =
-            Pattern.compile(
-                    "(?=[^a-f]*$|[^A-F]*$)\\p{XDigit}{8}(-?)(?:\\p{XDigit}{4}\\1){3}\\p{XDigit}{12}");
+    private static final int DIGITS = 2 * BYTES;
+    private static final int HYPHENS = 4;
+    private static final UUID NIL = new UUID(0, 0);
 
     /** The SQLSTATE for a table without its key column. */
     public static final String MISSING = "42703";
@@ -99,22 +97,45 @@ public enum KeyType {
      */
     public static @Nullable UUID read(ResultSet row, int index) throws SQLException {
         Object value = row.getObject(index);
-        String text =
-                value instanceof byte[] bytes
-                        ? HexFormat.of().formatHex(bytes)
-                        : Objects.toString(value, "").stripTrailing();
-        if (text.isEmpty()) {
-            return null;
-        } else if (!SPELLING.matcher(text).matches()) {
+        UUID key =
+                value instanceof UUID uuid
+                        ? uuid
+                        : parse(
+                                value instanceof byte[] bytes
+                                        ? HexFormat.of().formatHex(bytes)
+                                        : Objects.toString(value, "").stripTrailing());
+        return key.equals(NIL) ? null : key;
+    }
+
+    /**
+     * Takes only what {@link #spellings} finds again. Each search reads the key of every due row,
+     * and a regular expression would be half of its cost.
+     */
+    static UUID parse(String text) throws SQLException {
+        boolean hasHyphens = text.length() == DIGITS + HYPHENS;
+        boolean isValid = hasHyphens || text.length() == DIGITS || text.isEmpty();
+        boolean hasLower = false;
+        boolean hasUpper = false;
+        long high = 0;
+        long low = 0;
+        for (int i = 0; isValid && i < text.length(); i++) {
+            char each = text.charAt(i);
+            if (hasHyphens && (i == 8 || i == 13 || i == 18 || i == 23)) {
+                isValid = each == '-';
+            } else if (HexFormat.isHexDigit(each)) {
+                hasLower |= each >= 'a';
+                hasUpper |= each >= 'A' && each <= 'F';
+                high = (high << 4) | (low >>> (Long.SIZE - 4));
+                low = (low << 4) | HexFormat.fromHexDigit(each);
+            } else {
+                isValid = false;
+            }
+        }
+        if (!isValid || (hasLower && hasUpper)) {
             throw new SQLException(
                     "its key is not a UUID of 16 bytes, or of 32 digits in one case", "22P02");
         }
-        String digits = text.replace("-", "");
-        UUID key =
-                new UUID(
-                        HexFormat.fromHexDigitsToLong(digits, 0, BYTES),
-                        HexFormat.fromHexDigitsToLong(digits, BYTES, 2 * BYTES));
-        return key.equals(new UUID(0, 0)) ? null : key;
+        return new UUID(high, low);
     }
 
     /** The values with which a column of this type can have the key. */
