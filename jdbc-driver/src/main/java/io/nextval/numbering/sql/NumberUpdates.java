@@ -138,8 +138,9 @@ final class NumberUpdates {
     /**
      * The CASE leaves the planner only the id to find the rows by. Otherwise it may scan the
      * number's index for NULL, which has a dead entry for each numbered row until the next vacuum.
-     * The ARRAY makes it lock the rows once, and not again for each row. PostgreSQL evaluates
-     * RETURNING before it runs AFTER triggers, so they see the settings that it makes.
+     * The ARRAY makes it lock the rows once, and then fetch just those by the index. Inside the
+     * CASE, it would be compared with every row of a table that is small enough to scan. PostgreSQL
+     * evaluates RETURNING before it runs AFTER triggers, so they see the settings that it makes.
      */
     private String singleStatement(int rows, String touching) {
         String id = table.id().sql();
@@ -147,8 +148,8 @@ final class NumberUpdates {
                 UPDATE %s SET %s%s%s \
                 FROM (VALUES %s) AS nextval_change (nextval_id, nextval_number, nextval_version%s) \
                 WHERE %s = nextval_id \
-                AND CASE WHEN %s = ANY (ARRAY(SELECT %s FROM %s WHERE %s FOR UPDATE SKIP LOCKED)) \
-                AND %s AND %s THEN %s END = nextval_version RETURNING %s, %s, %s"""
+                AND %s = ANY (ARRAY(SELECT %s FROM %s WHERE %s FOR UPDATE SKIP LOCKED)) \
+                AND CASE WHEN %s AND %s THEN %s END = nextval_version RETURNING %s, %s, %s"""
                 .formatted(
                         table.table(),
                         table.number().assignment("nextval_number"),

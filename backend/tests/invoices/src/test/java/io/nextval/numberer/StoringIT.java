@@ -253,6 +253,26 @@ final class StoringIT {
                 .containsOnly("0");
     }
 
+    /** The settings force the hash join that the planner prefers in a table of moderate size. */
+    @Test
+    void theUpdateDoesNotCompareEveryRowOfATableWithItsIds() throws SQLException {
+        POSTGRES.execute(
+                "INSERT INTO invoice SELECT id, CASE WHEN id > 200 THEN 'OLD' END FROM generate_series(1, 10000) id",
+                "ANALYZE invoice",
+                "CREATE TABLE commits (scans bigint)",
+                "CREATE FUNCTION note_table_scans() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN INSERT INTO commits VALUES (pg_stat_get_xact_tuples_returned('invoice'::regclass) + pg_stat_get_xact_tuples_returned('invoice_pkey'::regclass)); RETURN NULL; END $$",
+                "CREATE TRIGGER first BEFORE UPDATE OF code ON invoice EXECUTE FUNCTION note_table_scans()",
+                "CREATE TRIGGER last AFTER UPDATE OF code ON invoice EXECUTE FUNCTION note_table_scans()");
+        HikariDataSource pool = lab.pool(POSTGRES.url());
+        pool.setConnectionInitSql(
+                "SET enable_seqscan = off; SET enable_nestloop = off; SET enable_mergejoin = off");
+        lab.start(DocumentNumberer.of(pool, "invoice", "id", "code"));
+        awaitStates("settled|200");
+
+        assertThat(rows(POSTGRES.url(), "SELECT max(scans) - min(scans) < 1000 FROM commits"))
+                .containsExactly("t");
+    }
+
     @Test
     void rowsWithoutAUsableIdAreRefusedAlone() throws SQLException {
         POSTGRES.execute(
