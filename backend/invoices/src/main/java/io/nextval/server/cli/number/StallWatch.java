@@ -1,5 +1,6 @@
 package io.nextval.server.cli.number;
 
+import io.nextval.numbering.Log;
 import io.nextval.numbering.SequenceName;
 import io.nextval.numbering.ledger.Account;
 import io.nextval.numbering.ledger.AccountCalls;
@@ -15,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.logging.Level;
 
 /**
  * Notices that an open number holds up the readers of one event log, and logs the number and the
@@ -142,16 +142,12 @@ final class StallWatch {
             logged.put(found.diagnosis().cause(), found.number());
             loggedNanos = now;
             hasWarned = true;
-            resources
-                    .log()
-                    .write(
-                            Level.WARNING,
-                            "the readers of %s wait at the number %d, which has been open for %.0f seconds: %s. See docs/develop/event-log.md#stalls"
-                                    .formatted(
-                                            sequence.readable(),
-                                            found.number(),
-                                            found.seconds(),
-                                            found.diagnosis().text()));
+            Resources.LOG.warn(
+                    "the readers of {} wait at the number {}, which has been open for {} seconds: {}. See docs/develop/event-log.md#stalls",
+                    Log.oneLine(sequence.readable()),
+                    found.number(),
+                    Math.round(found.seconds()),
+                    Log.oneLine(found.diagnosis().text()));
         }
     }
 
