@@ -241,7 +241,9 @@ final class EventLogBench {
             long last = value(nodes, outbox.settled()) + BACKLOG;
             database.setAutoCommit(false);
             writer.execute(
-                    outbox.isInPostgres() ? "LOCK TABLE outbox" : "LOCK TABLES outbox WRITE");
+                    outbox.isInPostgres()
+                            ? "LOCK TABLE outbox"
+                            : "LOCK TABLES outbox WRITE, seq_1_to_" + BACKLOG + " READ");
             writer.execute(outbox.insert(BACKLOG));
             awaitValue(database, waiting, copies);
             database.commit();
