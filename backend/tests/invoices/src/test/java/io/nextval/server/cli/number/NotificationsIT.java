@@ -1,6 +1,7 @@
 package io.nextval.server.cli.number;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.nextval.testkit.Sql;
 import io.nextval.timeouts.Timeouts;
@@ -16,12 +17,11 @@ import org.postgresql.PGNotification;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
@@ -94,22 +94,32 @@ final class NotificationsIT {
         }
     }
 
+    /** The node stops between the draw and the UPDATE, which waits for a lock. */
     @Test
-    void aReaderThatIsWokenFindsTheNumbersSettled() throws Exception {
+    void aReaderIsWokenOnlyOnceTheNumbersAreSettled() throws Exception {
         Outbox outbox = outbox("woken");
+        Sql.execute(outbox.database(), outbox.insert(1));
+        Duration patience = Duration.ofSeconds(Timeouts.seconds(40));
+        String waiting = "SELECT 1 FROM pg_locks WHERE NOT granted AND mode = 'RowExclusiveLock'";
         try (Connection reader = listening(outbox.database());
-                Connection nodes = DriverManager.getConnection(servers.cluster());
-                Statement query = nodes.createStatement()) {
-            for (int event = 1; event <= 5; event++) {
-                Sql.execute(outbox.database(), outbox.insert(1));
-                CompletableFuture<Shop.Outcome> run =
-                        CompletableFuture.supplyAsync(
-                                () -> Shop.launch(outbox.arguments("number", "--once")));
-                assertThat(next(reader)).hasSize(1);
-                try (ResultSet settled = query.executeQuery(outbox.settled())) {
-                    assertThat(settled.next() ? settled.getLong(1) : 0).isEqualTo(event);
+                Connection blocker = DriverManager.getConnection(outbox.database());
+                Statement lock = blocker.createStatement()) {
+            blocker.setAutoCommit(false);
+            lock.execute("LOCK TABLE outbox IN SHARE MODE");
+            try (Copy copy = new Copy(servers.directory(), outbox.arguments("number"))) {
+                await().atMost(patience)
+                        .until(() -> !Sql.rows(outbox.database(), waiting).isEmpty());
+                servers.stopNode();
+                try {
+                    blocker.commit();
+                    await().atMost(patience).until(() -> copy.log().contains("could not settle"));
+                    assertThat(heardSoFar(reader)).isEmpty();
+                } finally {
+                    servers.startNode();
                 }
-                assertThat(run.get().code()).isZero();
+
+                assertThat(next(reader)).containsOnly("nextval_settled public.outbox");
+                assertThat(Sql.rows(servers.cluster(), outbox.settled())).containsExactly("1");
             }
         }
     }
