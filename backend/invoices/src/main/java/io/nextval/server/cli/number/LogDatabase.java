@@ -141,6 +141,11 @@ final class LogDatabase implements AutoCloseable {
                 e);
     }
 
+    /** The URL without its secrets. */
+    String shown() {
+        return first.database().shown();
+    }
+
     /** How many rows have a number between these two, which are included. */
     long count(long least, long greatest) {
         long[] sum = {0};

@@ -1,5 +1,7 @@
 package io.nextval.server.cli.number;
 
+import static java.util.Objects.requireNonNull;
+
 import io.nextval.numbering.RowKey;
 import io.nextval.numbering.SequenceName;
 
@@ -11,8 +13,10 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
@@ -20,46 +24,72 @@ import java.util.UUID;
 /**
  * Finds the settled numbers of an event log whose events no described table has. A row that has
  * only lost its number counts as present, as long as its account has the key. One thread.
+ *
+ * <p>A database loses its last events, while the others keep theirs. So missing numbers form one
+ * hole only as long as some database has no event between them.
  */
 final class LogHoles {
     /** Below the limit of a query on the accounts. */
     private static final int STEP = 50_000;
 
-    /** Missing numbers that are further apart are reported as different losses. */
-    private static final int GAP_MAX = 10_000;
+    /** A table that is left out can cause millions of holes, so the search ends after so many. */
+    static final int HOLES_MAX = 20;
 
     private static final String ACCOUNTS =
-            "SELECT number, last_number, state, key, drawn_at FROM nextval.numbers WHERE sequence_schema = ? AND sequence_name = ?";
+            "SELECT number, last_number, state, key, drawn_at, ended_at FROM nextval.numbers WHERE sequence_schema = ? AND sequence_name = ?";
 
     private final Connection cluster;
     private final SequenceName sequence;
     private final List<LogDatabase> databases;
-    private final List<Span> confirmed;
     private final List<Hole> holes = new ArrayList<>();
 
     /**
-     * Neighbouring numbers without events.
+     * Numbers without events that one loss can explain.
      *
      * @param drawnAt when its first number, or the first of that number's summary, was drawn
-     * @param isConfirmed whether the operator has named all its numbers as lost
+     * @param endedAt when its last number, or the last of that number's summary, was settled
+     * @param suspects the databases that have no event in the span; never empty
      */
-    record Hole(Span span, long count, @Nullable String drawnAt, boolean isConfirmed) {}
+    record Hole(
+            Span span,
+            long count,
+            @Nullable String drawnAt,
+            @Nullable String endedAt,
+            List<LogDatabase> suspects) {}
 
     /** The account of one number, or of a range. */
-    private record Entry(Span span, String state, @Nullable UUID key, @Nullable String drawnAt) {}
+    private record Entry(
+            Span span,
+            String state,
+            @Nullable UUID key,
+            @Nullable String drawnAt,
+            @Nullable String endedAt) {}
 
-    LogHoles(
-            Connection cluster,
-            SequenceName sequence,
-            List<LogDatabase> databases,
-            List<Span> confirmed) {
+    /** The numbers that each database has in one step, counted from the step's first number. */
+    private record Step(long from, Map<LogDatabase, BitSet> stored) {
+        BitSet all() {
+            BitSet all = new BitSet();
+            stored.values().forEach(all::or);
+            return all;
+        }
+
+        /** The span must end in this step, or just before it. */
+        boolean hasAny(LogDatabase database, long first, long last) {
+            int next =
+                    requireNonNull(stored.get(database))
+                            .nextSetBit(first < from ? 0 : Math.toIntExact(first - from));
+            return (next >= 0 && from + next <= last)
+                    || (first < from && database.count(first, from - 1) > 0);
+        }
+    }
+
+    LogHoles(Connection cluster, SequenceName sequence, List<LogDatabase> databases) {
         this.cluster = cluster;
         this.sequence = sequence;
         this.databases = databases;
-        this.confirmed = confirmed;
     }
 
-    /** Compares all numbers that have accounts. Call it once. */
+    /** Compares the numbers that have accounts. Returns one hole too many at most. Call it once. */
     List<Hole> find() throws SQLException {
         List<Entry> first = accounts(" ORDER BY number LIMIT 1");
         List<Entry> last = accounts(" ORDER BY number DESC LIMIT 1");
@@ -67,7 +97,7 @@ final class LogHoles {
             return holes;
         }
         long end = last.get(0).span.last();
-        for (long done = start(first.get(0)) - 1; done < end; ) {
+        for (long done = start(first.get(0)) - 1; done < end && holes.size() <= HOLES_MAX; ) {
             List<Entry> next = settled(done + 1, end, " LIMIT 1"); // a restore skips billions
             if (next.isEmpty()) {
                 break;
@@ -83,18 +113,19 @@ final class LogHoles {
     private long start(Entry first) {
         int deleted =
                 first.state.equals("summarized")
-                        ? stored(first.span.first(), first.span.last()).nextSetBit(0)
+                        ? stored(first.span.first(), first.span.last()).all().nextSetBit(0)
                         : 0;
         return first.span.first() + Math.max(0, deleted);
     }
 
-    private BitSet stored(long from, long to) {
-        BitSet stored = new BitSet();
-        databases.forEach(
-                each ->
-                        each.numbers(
-                                from, to, number -> stored.set(Math.toIntExact(number - from))));
-        return stored;
+    private Step stored(long from, long to) {
+        Map<LogDatabase, BitSet> stored = new HashMap<>();
+        for (LogDatabase database : databases) {
+            BitSet own = new BitSet();
+            database.numbers(from, to, number -> own.set(Math.toIntExact(number - from)));
+            stored.put(database, own);
+        }
+        return new Step(from, stored);
     }
 
     private void compare(long from, long to) throws SQLException {
@@ -102,7 +133,8 @@ final class LogHoles {
         if (databases.stream().mapToLong(each -> each.count(from, to)).sum() == size) {
             return;
         }
-        BitSet missing = stored(from, to);
+        Step step = stored(from, to);
+        BitSet missing = step.all();
         missing.flip(0, size);
         if (missing.isEmpty()) {
             return;
@@ -121,28 +153,31 @@ final class LogHoles {
             long end = Math.min(to, entry.span.last());
             for (long number = Math.max(from, entry.span.first()); number <= end; number++) {
                 if (missing.get(Math.toIntExact(number - from)) && !existing.contains(entry.key)) {
-                    add(number, entry.drawnAt);
+                    add(number, entry, step);
                 }
             }
         }
     }
 
-    private void add(long number, @Nullable String drawnAt) {
-        boolean isConfirmed = confirmed.stream().anyMatch(span -> span.contains(number));
-        Hole last = holes.isEmpty() ? null : holes.get(holes.size() - 1);
-        if (last == null
-                || last.isConfirmed != isConfirmed
-                || number - last.span.last() > GAP_MAX) {
-            holes.add(new Hole(new Span(number, number), 1, drawnAt, isConfirmed));
-        } else {
-            holes.set(
-                    holes.size() - 1,
-                    new Hole(
-                            new Span(last.span.first(), number),
-                            last.count + 1,
-                            last.drawnAt,
-                            isConfirmed));
+    private void add(long number, Entry entry, Step step) {
+        if (holes.size() > HOLES_MAX) {
+            return;
         }
+        if (!holes.isEmpty()) {
+            Hole last = holes.get(holes.size() - 1);
+            List<LogDatabase> suspects =
+                    last.suspects.stream()
+                            .filter(each -> !step.hasAny(each, last.span.last() + 1, number - 1))
+                            .toList();
+            if (!suspects.isEmpty()) {
+                Span span = new Span(last.span.first(), number);
+                holes.set(
+                        holes.size() - 1,
+                        new Hole(span, last.count + 1, last.drawnAt, entry.endedAt, suspects));
+                return;
+            }
+        }
+        holes.add(new Hole(new Span(number, number), 1, entry.drawnAt, entry.endedAt, databases));
     }
 
     private List<Entry> settled(long from, long to, String limit) throws SQLException {
@@ -163,7 +198,8 @@ final class LogHoles {
                                     new Span(row.getLong(1), row.getLong(2)),
                                     row.getString(3),
                                     RowKey.uuidOf(Objects.toString(row.getString(4), "")),
-                                    row.getString(5)));
+                                    row.getString(5),
+                                    row.getString(6)));
                 }
             }
             return entries;

@@ -1,6 +1,7 @@
 package io.nextval.server.cli.number;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
 import io.nextval.numbering.Batches;
 import io.nextval.numbering.RowKey;
@@ -38,11 +39,11 @@ import java.util.stream.Collectors;
  *
  * <p><b>Why no table is left out.</b> Nothing lists the tables of a sequence. But such a table has
  * settled numbers, which then seem to lack their events. So do those that a failover has lost, and
- * only the operator can tell the two apart, and must name them.
+ * only the operator can tell the two apart, and must name each loss by itself. One loss leaves one
+ * hole, so the command proposes no confirmation of several.
  */
 public final class LostEvents {
     private static final String REASON = "its event was lost or deleted";
-    private static final int LINES_MAX = 20;
 
     private final Resources resources;
     private final Streams streams;
@@ -69,7 +70,7 @@ public final class LostEvents {
             accounts.open(sequence, open::addAll);
             open.sort(Comparator.comparingLong(Account::number));
             connect();
-            List<Hole> holes = new LogHoles(cluster, sequence, databases, confirmed).find();
+            List<Hole> holes = new LogHoles(cluster, sequence, databases).find();
             List<Account> lost = new ArrayList<>();
             List<Account> doubted = new ArrayList<>();
             for (List<Account> batch : Batches.of(open)) {
@@ -84,7 +85,7 @@ public final class LostEvents {
                     "left to you, because no row's key was used, or another row has the number; see docs/incidents/held-documents.md#a-number-that-stays-open",
                     doubted);
             report("lost, because no table has their events", lost);
-            boolean isDone = report(holes) && (isDryRun || voidAll(lost));
+            boolean isDone = areConfirmed(holes, confirmed) && (isDryRun || voidAll(lost));
             if (isDryRun) {
                 streams.report("This was a dry run: nothing was voided.");
             }
@@ -159,34 +160,64 @@ public final class LostEvents {
         return all.stream().filter(account -> !left.contains(account)).toList();
     }
 
-    /** Returns whether the operator has confirmed all. */
-    private boolean report(List<Hole> holes) {
-        for (Hole hole : holes.subList(0, Math.min(LINES_MAX, holes.size()))) {
+    /** Reports the holes, and returns whether the operator has confirmed each. */
+    private boolean areConfirmed(List<Hole> holes, List<Span> confirmed) {
+        List<Span> single =
+                confirmed.stream()
+                        .filter(
+                                span ->
+                                        holes.stream()
+                                                        .map(Hole::span)
+                                                        .filter(span::contains)
+                                                        .count()
+                                                == 1)
+                        .toList();
+        boolean areAll = holes.size() <= LogHoles.HOLES_MAX;
+        for (Hole hole : holes.subList(0, Math.min(LogHoles.HOLES_MAX, holes.size()))) {
+            boolean isConfirmed = single.stream().anyMatch(span -> span.contains(hole.span()));
+            areAll &= isConfirmed;
             streams.report(
-                    "No table has the events of %s in %s%s. %s"
-                            .formatted(
-                                    Counts.of(hole.count(), "settled number"),
-                                    hole.span(),
-                                    hole.drawnAt() == null ? "" : ", drawn from " + hole.drawnAt(),
-                                    hole.isConfirmed()
-                                            ? "Tell the readers that have not reached them to pass them."
-                                            : "Either a table file is missing, or they were lost or deleted."));
+                    describe(hole)
+                            + (isConfirmed
+                                    ? " Tell the readers that have not reached them to pass them."
+                                    : " Either a table file is missing, or they were lost or deleted."));
         }
-        String options =
-                holes.stream()
-                        .limit(LINES_MAX)
-                        .map(hole -> " --lost " + hole.span())
-                        .collect(Collectors.joining());
-        if (holes.stream().allMatch(Hole::isConfirmed)) {
-            return true;
+        if (!areAll) {
+            streams.report(
+                    "Nothing can be voided while a table may be missing. Add its table file. "
+                            + advice(holes));
         }
-        streams.report(
-                "Nothing can be voided while a table may be missing. Add its table file. If you have given all, and these times fit the loss, run the command with"
-                        + options
-                        + (holes.size() > LINES_MAX
-                                ? "; further events are missing after these"
-                                : ""));
-        return false;
+        return areAll;
+    }
+
+    private String describe(Hole hole) {
+        return "No table has the events of %s in %s, drawn between %s and %s.%s"
+                .formatted(
+                        Counts.of(hole.count(), "settled number"),
+                        hole.span(),
+                        requireNonNullElse(hole.drawnAt(), "an unknown time"),
+                        requireNonNullElse(hole.endedAt(), "an unknown time"),
+                        hole.suspects().size() == databases.size()
+                                ? ""
+                                : hole.suspects().stream()
+                                        .map(LogDatabase::shown)
+                                        .collect(
+                                                Collectors.joining(
+                                                        " or ",
+                                                        " A single loss can only have been in ",
+                                                        ".")));
+    }
+
+    private static String advice(List<Hole> holes) {
+        if (holes.size() == 1) {
+            return "If you have given all, and both times fit the loss, run the command with --lost "
+                    + holes.get(0).span();
+        }
+        return "One loss cannot explain these spans, because every database has events between them, so a table file is probably missing. "
+                + (holes.size() > LogHoles.HOLES_MAX
+                        ? "Further spans follow, which are too many to confirm"
+                        : "Only if you know of a separate loss for each span, confirm each with a --lost of its own")
+                + "; see docs/incidents/event-log.md#void-the-numbers-of-lost-events";
     }
 
     /** Returns whether each number is void now, or has its row again. */

@@ -19,8 +19,8 @@ public record Span(long first, long last) {
         return span.first <= span.last ? span : null;
     }
 
-    boolean contains(long number) {
-        return first <= number && number <= last;
+    boolean contains(Span other) {
+        return first <= other.first && other.last <= last;
     }
 
     @Override

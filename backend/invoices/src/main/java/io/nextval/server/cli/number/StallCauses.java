@@ -90,7 +90,7 @@ final class StallCauses {
                 : new Diagnosis(
                         Cause.NO_ROW,
                         null,
-                        "no described table has its key %s. If its event was lost in a failover or deleted, run nextval number --void-lost with all table files of the sequence"
+                        "no described table has its key %s. Its row may be in another table of the sequence: read the log of the numbering of that table, or start it. Only if the event was lost in a failover or deleted, run nextval number --void-lost with all table files of the sequence"
                                 .formatted(key));
     }
 

@@ -106,6 +106,68 @@ final class LostEventsIT {
     }
 
     @Test
+    void keepsALossApartFromTheNumbersOfAMissingTable() throws Exception {
+        AttachedLog orders = AttachedLog.create(servers, "apart", "apart_orders", false);
+        AttachedLog payments = AttachedLog.create(servers, "apart", "apart_payments", false);
+        orders.settle(2);
+        payments.settle(1);
+        orders.settle(1);
+        orders.execute("DELETE FROM outbox WHERE number > 1");
+        orders.settle(1);
+        payments.settle(1);
+        payments.execute(payments.insertion(payments.draw()));
+
+        assertThat(voidLost(1, orders))
+                .contains("3 settled numbers in 2-4", "1 settled number in 6-6")
+                .contains("a table file is probably missing")
+                .doesNotContainPattern("--lost [0-9]");
+        voidLost(1, orders, "--lost=2-6");
+        voidLost(1, orders, "--lost=2-4");
+        assertThat(orders.accounts("void")).isEmpty();
+
+        String times =
+                "SELECT %s FROM nextval.numbers WHERE sequence_name = 'apart' AND number = %d";
+        assertThat(voidLost(1, orders, payments.option()))
+                .contains(
+                        "2 settled numbers in 2-4, drawn between %s and %s."
+                                .formatted(
+                                        Sql.rows(servers.cluster(), times.formatted("drawn_at", 2))
+                                                .get(0),
+                                        Sql.rows(servers.cluster(), times.formatted("ended_at", 4))
+                                                .get(0)),
+                        "with --lost 2-4\n")
+                .containsPattern("can only have been in [^ ]*/apart_orders");
+
+        orders.settle(1);
+        orders.execute("DELETE FROM outbox WHERE number = 8");
+        orders.draw();
+        voidLost(0, orders, payments.option(), "--lost=2-4", "--lost=8-8");
+        assertThat(orders.accounts("void")).containsExactly("9");
+    }
+
+    @Test
+    @Tag("thorough")
+    @Tag("nightly")
+    void separatesDistantSpansAndRefusesTooMany() throws Exception {
+        AttachedLog log = AttachedLog.create(servers, "scattered", "scattered", false);
+        log.settle(50);
+        log.inCluster("SELECT advance('%s', 1000000)");
+        log.settle(1);
+        log.draw();
+        log.execute("DELETE FROM outbox WHERE number IN (2, 1000001)");
+        assertThat(voidLost(1, log)).contains("in 2-2,", "in 1000001-1000001,");
+
+        log.execute("DELETE FROM outbox WHERE number % 2 = 0");
+        String[] shown =
+                Stream.iterate(2, number -> number + 2)
+                        .limit(21)
+                        .map(number -> "--lost=" + number + '-' + number)
+                        .toArray(String[]::new);
+        assertThat(voidLost(1, log, shown)).contains("too many to confirm");
+        assertThat(log.accounts("void")).isEmpty();
+    }
+
+    @Test
     @Tag("thorough")
     @Tag("nightly")
     void findsSummarizedNumbersWithoutEventsButNotThePurgedOnes() throws Exception {

@@ -48,7 +48,7 @@ final class StallsIT {
                     servers.relay().cut(true);
                     expect(copy, 3, "unreachable", "may be in table outbox in .*/payments");
                     servers.relay().cut(false);
-                    expect(copy, 3, "no_row", "--void-lost");
+                    expect(copy, 3, "no_row", "in another table of the sequence.*--void-lost");
                     assertThat(copy.metric("nextval_stall_seconds")).allMatch(each -> each >= 5);
 
                     assertThat(orders.shop().run(payments.option(), "--void-lost").code()).isZero();
