@@ -86,22 +86,22 @@ def row_of(databases, key):
 
 
 def purged(databases, settled):
-    """Returns the last number that a purge may have reached. Each table has its own purge."""
+    """Returns the last number before all remaining events. Any later one may be a loss."""
     least = [query(database, "SELECT min(number) FROM outbox")[0][0] for database in databases]
-    return min(settled, max((number - 1 for number in least if number), default=settled))
+    return min([settled, *(number - 1 for number in least if number)])
 
 
 def fetch(databases, after, settled):
     """Returns the next events by their numbers, and the number up to which they are complete."""
     events, last = {}, settled
-    sql = """SELECT number, payload FROM outbox
+    sql = """SELECT number, nextval_key, payload FROM outbox
               WHERE number > %s AND number <= %s ORDER BY number LIMIT %s"""
     for database in databases:
         rows = query(database, sql, after, last, BATCH)
-        for number, payload in rows:
+        for number, key, payload in rows:
             if number in events:
                 raise BrokenLog(f"two rows have the number {number}; run nextval audit")
-            events[number] = (database.info.dbname, payload)
+            events[number] = (key, database.info.dbname, payload)
         if len(rows) == BATCH:
             last = rows[-1][0]
     return {number: events[number] for number in sorted(events) if number <= last}, last
@@ -124,11 +124,12 @@ def passable(cluster, databases, number, lost, reports):
     if state == "forgotten":
         raise BrokenLog(
             f"event {number} was purged before this reader had it;"
-            " to begin at the oldest remaining event, leave out --after"
+            " to do without the purged events, give the last of their numbers as --after"
         )
     raise BrokenLog(
-        f"no table has event {number}; check that you have named every database. After a failover"
-        " or a purge, nextval number --void-lost --dry-run shows the numbers to pass with --lost"
+        f"no table has event {number}; check that you have named every database. After a failover,"
+        " nextval number --void-lost --dry-run shows the numbers to pass with --lost. After a purge,"
+        " a new reader can begin with the last purged number as --after"
     )
 
 
@@ -167,7 +168,10 @@ def explain(cluster, databases):
     locker = """SELECT pid FROM outbox JOIN pg_locks ON transactionid = outbox.xmax AND granted
                  WHERE nextval_key = %s"""
     if not name:
-        cause = "no table has its row; if a failover has lost it, run nextval number --void-lost"
+        cause = (
+            "no table has its row; check that you have named every database."
+            " Only if a failover has lost it, run nextval number --void-lost"
+        )
     elif stored is not None:
         cause = f"{name} has the number {stored}, but the numbering has not settled it"
     elif pids := query(database, locker, key.split(":")[1][:36]):
@@ -178,7 +182,11 @@ def explain(cluster, databases):
 
 
 def follow(nodes, urls, after=None, once=False, lost=(), poll_seconds=1):
-    """Yields the number, the database and the payload of each later event, through any outage."""
+    """Yields the number, key, database and payload of each later event, through any outage.
+
+    After a restore of a database, an event can come again with a new number. Its key is the same,
+    so store the keys that you have processed, and skip those.
+    """
     reports = Reports()
     while True:
         stall = None
@@ -194,7 +202,10 @@ def follow(nodes, urls, after=None, once=False, lost=(), poll_seconds=1):
                     # Ask the cluster first: a number is settled only after its row has it.
                     settled = query(cluster, "SELECT settled('events')")[0][0] or 0
                     if after is None:
-                        after, lost = 0, [*lost, (1, purged(databases, settled))]
+                        start = purged(databases, settled)
+                        after, lost = 0, [*lost, (1, start)]
+                        if start:
+                            reports.say(f"no table has an event up to {start}; beginning after it")
                     if settled > after:
                         for after, event in read(cluster, databases, after, settled, lost, reports):
                             reports.say(None)
@@ -228,16 +239,18 @@ def main():
     add("--after", type=int, help="the last processed number; default: before the oldest event")
     add("--lost", type=span, action="append", default=[], metavar="FIRST-LAST",
         help="pass those of these numbers whose events are gone")
+    add("--keys", action="store_true", help="print each event's key after its number")
     add("--once", action="store_true", help="exit at the end of the log")
     add("--poll", type=float, default=1, metavar="SECONDS", help="the wait for a notification")
     add("nodes", help="the libpq URL of the cluster")
     add("databases", nargs="+", help="the libpq URL of each database's primary")
     options = parser.parse_args()
     try:
-        for number, database, payload in follow(
+        for number, key, database, payload in follow(
             options.nodes, options.databases, options.after, options.once, options.lost, options.poll
         ):
-            print(number, database, json.dumps(payload), flush=True)
+            names = (number, key) if options.keys else (number,)
+            print(*names, database, json.dumps(payload), flush=True)
     except (BrokenLog, psycopg2.Error) as problem:
         sys.exit(str(problem).strip())
 

@@ -120,11 +120,73 @@ final class EventLogFaultIT {
         }
     }
 
+    @Test
+    void aNewReaderPassesOnlyTheNumbersBeforeAllEvents() throws Exception {
+        startCluster(1);
+        try (EmbeddedPostgres server = EmbeddedPostgres.builder().setPGStartupWait(LIMIT).start()) {
+            List<String> urls = runExample(server);
+            Sql.execute(urls.get(1), "INSERT INTO outbox (payload) VALUES ('4')");
+            numbering(0, "--once");
+            Sql.execute(urls.get(1), "DELETE FROM outbox WHERE number = 2");
+
+            Run run = shell(reader("--once"));
+            assertThat(run.output()).startsWith("1 orders").hasLineCount(1);
+            assertThat(run.errors()).contains("no table has event 2", "--after");
+            assertThat(run.exitCode()).isOne();
+            assertThat(shell(reader("--once --after 2")).output()).hasLineCount(2);
+
+            Sql.execute(urls.get(0), "DELETE FROM outbox");
+            assertThat(shell(reader("--once")))
+                    .isEqualTo(new Run(0, "4 payments 4\n", beginning(3)));
+        }
+    }
+
+    /** The backup has the events 1 and 3 without their numbers, and lacks event 2. */
+    @Test
+    void aRestoredEventKeepsItsKeyAndACorrectionItsNumber() throws Exception {
+        String cluster = startCluster(1).url();
+        try (EmbeddedPostgres server = EmbeddedPostgres.builder().setPGStartupWait(LIMIT).start()) {
+            List<String> urls = runExample(server);
+            String before = shell(reader("--once --keys")).output();
+            List<String> keys = before.lines().map(line -> line.split(" ", -1)[1]).toList();
+            assertThat(keys).hasSize(3).doesNotHaveDuplicates();
+            summarize(cluster);
+            correct(urls.get(0), "UPDATE outbox SET number = NULL");
+            correct(urls.get(1), "DELETE FROM outbox");
+
+            correct(
+                    urls.get(0),
+                    "UPDATE outbox SET number = 1 WHERE nextval_key = '%s'".formatted(keys.get(0)));
+            correct(
+                    urls.get(1),
+                    "INSERT INTO outbox (number, nextval_key, payload) VALUES (2, '%s', '{\"paid\": 17}')"
+                            .formatted(keys.get(1)));
+            numbering(0, "--once");
+            assertThat(shell(reader("--once --keys --lost 3-3")).output())
+                    .isEqualTo(before.replace("\n3 ", "\n4 "));
+
+            Sql.execute(cluster, "ALTER SEQUENCE events SUMMARIZE AFTER '1 day' KEEP KEYS '1 day'");
+            String open = "INSERT INTO outbox (number, nextval_key, payload) VALUES (5, '%s', '5')";
+            correct(urls.get(0), open.formatted(draw(cluster)));
+            numbering(0, "--once");
+            assertThat(shell(reader("--once --after 4")).output()).isEqualTo("5 orders 5\n");
+        }
+    }
+
+    private static void correct(String url, String sql) throws SQLException {
+        Sql.execute(url, "BEGIN; SET LOCAL nextval.correction = 'on'; " + sql + "; COMMIT");
+    }
+
+    private static void summarize(String cluster) throws SQLException {
+        Sql.execute(
+                cluster, "ALTER SEQUENCE events KEEP KEYS '1 second' SUMMARIZE AFTER '1 second'");
+        String whole = "SELECT 1 FROM nextval.numbers WHERE state = 'settled'";
+        await().atMost(LIMIT).until(() -> Sql.rows(cluster, whole).isEmpty());
+    }
+
     /** The reader does not poll, so only the notifications can have woken it. */
     private void wakesWhenARowHasItsNumberBack(String orders) throws Exception {
-        Sql.execute(
-                orders,
-                "BEGIN; SET LOCAL nextval.correction = 'on'; UPDATE outbox SET number = NULL WHERE number = 3; COMMIT");
+        correct(orders, "UPDATE outbox SET number = NULL WHERE number = 3");
         Process reader = follow("--poll 3600");
         awaitReport("waiting at event 3: row 3 in orders must get its number back");
         assertThat(printed()).hasSize(2);
@@ -175,10 +237,7 @@ final class EventLogFaultIT {
         assertStops("--after 7", "no table has event 8");
         assertThat(numbering(1, "--void-lost")).contains("--lost 8-8");
 
-        Sql.execute(
-                cluster, "ALTER SEQUENCE events KEEP KEYS '1 second' SUMMARIZE AFTER '1 second'");
-        String whole = "SELECT 1 FROM nextval.numbers WHERE state = 'settled'";
-        await().atMost(LIMIT).until(() -> Sql.rows(cluster, whole).isEmpty());
+        summarize(cluster);
         assertStops("--after 7", "no table has event 8");
         assertThat(shell(reader("--once --after 5 --lost 7-9")))
                 .isEqualTo(new Run(0, "7 orders 7\n9 orders 9\n", ""));
@@ -187,10 +246,14 @@ final class EventLogFaultIT {
     private void beginsAfterAPurge(String cluster, String orders) throws Exception {
         purge(cluster, orders, 4);
         assertThat(shell(reader("--once --lost 8-8")))
-                .isEqualTo(new Run(0, "5 orders 5\n7 orders 7\n9 orders 9\n", ""));
+                .isEqualTo(new Run(0, "5 orders 5\n7 orders 7\n9 orders 9\n", beginning(4)));
         purge(cluster, orders, 9);
-        assertThat(shell(reader("--once"))).isEqualTo(new Run(0, "", ""));
+        assertThat(shell(reader("--once"))).isEqualTo(new Run(0, "", beginning(9)));
         assertStops("--after 7", "event 8 was purged");
+    }
+
+    private static String beginning(int position) {
+        return "no table has an event up to " + position + "; beginning after it\n";
     }
 
     /** A restore of the cluster skips so many. */
