@@ -419,4 +419,4 @@ groups:
             {{ $labels.cause }} in {{ $labels.table }}
           description: >-
             No reader of the event log advances while this number is open. The log of the numbering
-            has the row, the error and the remedy. See docs/develop/event-log.md#stalls.
+            has the row, the error and the remedy. See docs/incidents/event-log.md#stalls.

@@ -143,7 +143,7 @@ final class StallWatch {
             loggedNanos = now;
             hasWarned = true;
             Resources.LOG.warn(
-                    "the readers of {} wait at the number {}, which has been open for {} seconds: {}. See docs/develop/event-log.md#stalls",
+                    "the readers of {} wait at the number {}, which has been open for {} seconds: {}. See docs/incidents/event-log.md#stalls",
                     Log.oneLine(sequence.readable()),
                     found.number(),
                     Math.round(found.seconds()),
