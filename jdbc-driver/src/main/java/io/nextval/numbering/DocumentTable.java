@@ -36,9 +36,10 @@ public interface DocumentTable {
     /**
      * The columns of the table.
      *
-     * @param hasDrafts whether a row may become final after its insert
+     * @param keepsOrder whether the table is a log, whose rows draw in the order of a search even
+     *     while they are locked. A log has no date, series or drafts.
      */
-    record Shape(boolean storesText, boolean hasSeries, Dates dates, boolean hasDrafts) {
+    record Shape(boolean storesText, boolean hasSeries, Dates dates, boolean keepsOrder) {
         /**
          * Returns a statement for a suitable sequence. Its format, period and time zone are
          * examples.

@@ -85,7 +85,24 @@ public final class MappedTable {
                                                 && sql.name(other.getRootTable())
                                                         .equals(sql.name(entity.getRootTable())));
         String tenant = attribute.tenantAttribute();
-        String scope = definition.rows().scope();
+        String rows = definition.rows().scope();
+        String scope =
+                all(
+                        ofSubclass(),
+                        sharesTable ? restriction : null,
+                        rows == null ? null : sql.prepared(rows));
+        String visible = all(sharesTable ? null : restriction, notSoftDeleted());
+        // Hibernate's other ids, such as those from a block, do not follow the inserts.
+        boolean isPlainLog =
+                persister.isIdentifierAssignedByInsert()
+                        && persister.getIdentifierType() instanceof JdbcMapping idType
+                        && idType.getJdbcType().isInteger()
+                        && age().equals(sql.id())
+                        && definition.series().isEmpty()
+                        && definition.date().isEmpty()
+                        && definition.when().isEmpty()
+                        && scope.equals(TableDescription.ALL)
+                        && visible.equals(TableDescription.ALL);
 
         MappedTouch touch = MappedTouch.of(attribute);
         Object placeholder = attribute.placeholder();
@@ -122,13 +139,10 @@ public final class MappedTable {
                                 definition.date().isEmpty()
                                         ? Dates.NONE
                                         : attribute.setsDate() ? Dates.SET_IF_NULL : Dates.GIVEN,
-                                !definition.when().isEmpty()),
-                        all(
-                                ofSubclass(),
-                                sharesTable ? restriction : null,
-                                scope == null ? null : sql.prepared(scope)),
+                                isPlainLog),
+                        scope,
                         requireNonNullElse(when, TableDescription.ALL),
-                        all(sharesTable ? null : restriction, notSoftDeleted()),
+                        visible,
                         age(),
                         null,
                         List.of());

@@ -2,7 +2,6 @@ package io.nextval.numbering.numberer;
 
 import io.nextval.numbering.Document;
 import io.nextval.numbering.DocumentTable;
-import io.nextval.numbering.DocumentTable.Dates;
 import io.nextval.numbering.SqlStates;
 
 import org.jspecify.annotations.Nullable;
@@ -19,8 +18,8 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Lets the rows of a table without dates, series and drafts draw only in the order of a search.
- * Used by one thread at a time, except for {@link #listed}.
+ * Lets the rows of a log draw only in the order of a search. Used by one thread at a time, except
+ * for {@link #listed}.
  *
  * <p><b>Why no row overtakes one that precedes it.</b> A search reads one snapshot. If that has a
  * row, it has all that were committed before the row was inserted, and all of its transaction. Each
@@ -58,16 +57,11 @@ final class InsertOrder {
         this.parts = parts;
     }
 
-    /** A draft would be overtaken anyway, so a table with drafts is spared the searches. */
+    /**
+     * In such a table, a locked row draws too. The rows of several tenants have no common order.
+     */
     static boolean appliesTo(DocumentTable table) {
-        return hasFixedDraws(table) && !table.shape().hasDrafts();
-    }
-
-    /** Whether nothing in a row could change its draw, so that a locked row may draw too. */
-    static boolean hasFixedDraws(DocumentTable table) {
-        return !table.shape().hasSeries()
-                && table.shape().dates() == Dates.NONE
-                && !table.sequence().hasTenant();
+        return table.shape().keepsOrder() && !table.sequence().hasTenant();
     }
 
     /** Takes the result of a search, before the backlog does. Thread-safe. */
@@ -102,9 +96,12 @@ final class InsertOrder {
      * Returns the rows that may draw now, in the order in which they must.
      *
      * @param ids all that the pass has read
+     * @param found what it has read for them
      * @param due those of them that can draw
+     * @throws SQLException if no row may draw, because the first could not be read
      */
-    List<Document> inTurn(List<Object> ids, List<Document> due) {
+    List<Document> inTurn(List<Object> ids, Map<Object, Document> found, List<Document> due)
+            throws SQLException {
         List<Document> inTurn = new ArrayList<>();
         for (Document row : due) {
             if (passed.contains(Place.of(row))) {
@@ -116,7 +113,13 @@ final class InsertOrder {
         Set<Object> read = new HashSet<>(ids);
         for (Iterator<Place> places = ahead.keySet().iterator(); places.hasNext(); ) {
             Place place = places.next();
-            if (!read.contains(place.id)) {
+            String readError = readError(place, found.get(place.id));
+            if (readError != null && inTurn.isEmpty()) {
+                throw new SQLException(
+                        "row %s keeps its place before all later rows, but %s"
+                                .formatted(place.id, readError),
+                        "22000");
+            } else if (readError != null || !read.contains(place.id)) {
                 break;
             }
             Document row = early.remove(place);
@@ -128,6 +131,13 @@ final class InsertOrder {
             }
         }
         return inTurn;
+    }
+
+    /**
+     * A read that has failed before it got the listed key does not show that the row cannot draw.
+     */
+    private static @Nullable String readError(Place place, @Nullable Document row) {
+        return row != null && row.key() == null && place.key != null ? row.problem() : null;
     }
 
     private @Nullable Place first() {

@@ -41,7 +41,9 @@ import java.util.stream.Collectors;
 public final class Numberer {
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** A slow search delays new documents no longer than this. */
+    /**
+     * A slow search delays the passes no longer than this. A row of a log still waits to be listed.
+     */
     private static final long SEARCH_WAIT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     /** If a row must wait for a search, its callers still learn this soon that it is not due. */

@@ -96,8 +96,7 @@ final class NumberingPass {
         }
         parts.sequences().prepareReads();
         insertOrder.refresh();
-        DueRows.Read read =
-                InsertOrder.hasFixedDraws(table) ? rows.readPrimary(ids) : rows.readLocking(ids);
+        DueRows.Read read = followsInserts ? rows.readPrimary(ids) : rows.readLocking(ids);
         Set<Object> listed = Set.copyOf(batch.listed());
         List<Document> due = rows.stillDue(ids, read.rows(), start);
         contested.clear();
@@ -106,7 +105,9 @@ final class NumberingPass {
                 .forEach(row -> contested.add(row.id()));
         Map<SequenceName, List<Document>> bySequence = new LinkedHashMap<>();
         for (Document row :
-                followsInserts ? insertOrder.inTurn(ids, due) : withoutQueued(due, listed)) {
+                followsInserts
+                        ? insertOrder.inTurn(ids, read.rows(), due)
+                        : withoutQueued(due, listed)) {
             bySequence
                     .computeIfAbsent(parts.sequences().nameOf(row), first -> new ArrayList<>())
                     .add(row);
@@ -209,7 +210,7 @@ final class NumberingPass {
     }
 
     /**
-     * A locked row draws nothing, because its transaction may change its date, series or tenant.
+     * A locked row draws nothing, because its transaction may delete it, or change what it draws.
      * The later rows of its lane wait through a brief lock, such as that of another instance's
      * read, and then overtake it.
      */

@@ -9,14 +9,15 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>A search is <em>wanted</em> if a reported row waits for one. The searches <em>follow</em> the
  * table once a regular one has found a row that nothing reported. The pause between them is half
- * the time since the last new row, and after a second without one, they stop following. A pause is
- * also a multiple of a search's duration, which bounds the load on a slow table.
+ * the time since the last new row, and after a second without one, they stop following. Before both
+ * kinds, the pause is at least a multiple of a search's duration, which bounds the load on a slow
+ * table.
  */
 final class SearchPace {
     private static final long PAUSE_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(10);
     private static final long IDLE_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
 
-    /** Following takes at most a fifth of one connection's time. */
+    /** These searches take at most a fifth of one connection's time. */
     private static final int PAUSE_PER_DURATION = 4;
 
     private final Scheduler clock;
@@ -68,7 +69,7 @@ final class SearchPace {
         isFollowing = (isFollowing || (hasUnreported && mayFollow)) && idle < IDLE_NANOS_MAX;
         long duration = Math.min(now - beganNanos, lastDurationNanos); // one slow search is chance
         lastDurationNanos = now - beganNanos;
-        wantedNanos = now + Math.min(duration, IDLE_NANOS_MAX);
+        wantedNanos = now + PAUSE_PER_DURATION * duration;
         followNanos =
                 now + Math.max(Math.max(PAUSE_NANOS_MIN, idle / 2), PAUSE_PER_DURATION * duration);
     }

@@ -17,14 +17,15 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.UUID;
 
-/**
- * On PostgreSQL: rows without a date and a series get their numbers in the order of their inserts.
- */
+/** On PostgreSQL: a plain log gets its numbers in the order of its inserts, and no other table. */
 @Timeout(180)
 final class EventOrderIT {
     private static final String INSERT = "INSERT INTO outbox DEFAULT VALUES";
@@ -80,6 +81,51 @@ final class EventOrderIT {
 
         assertThat(number(numberer, 3)).isEqualTo("3");
         assertThat(number(numberer, 2)).isEqualTo("2");
+    }
+
+    /** The second row sorts before the third, and gets a lower number only in a plain log. */
+    @ParameterizedTest
+    @CsvSource({
+        "1 = 1, , 2",
+        "1 = 1, created, 2",
+        "1 = 1, place DESC, 2",
+        "place > 0, place, 2",
+        "1 = 1, place, 3",
+        "1 = 1, 'place ASC, id', 3"
+    })
+    void aReportedRowWaitsForOthersOnlyInAPlainLog(String where, String order, String expected)
+            throws SQLException {
+        String insert = "INSERT INTO outbox VALUES ('%s', %d, '2027-01-0%2$d')";
+        POSTGRES.execute(
+                "DROP TABLE outbox, delivery",
+                "CREATE TABLE outbox (id uuid PRIMARY KEY, place int, created date, number bigint, "
+                        + Lab.KEY
+                        + ")",
+                insert.formatted(new UUID(0, 1), 1));
+        DocumentNumberer.Builder builder = events().where(where);
+        DocumentNumberer numberer = lab.start(order == null ? builder : builder.orderBy(order));
+        awaitStates("settled|1");
+        POSTGRES.execute(
+                insert.formatted(new UUID(0, 2), "place DESC".equals(order) ? 4 : 2),
+                insert.formatted(new UUID(0, 3), 3));
+
+        assertThat(number(numberer, new UUID(0, 3))).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"id > 0, 1 = 1", "1 = 1, id > 0"})
+    void aLockedRowOfATableWithAConditionLeavesNoGapIfItIsDeleted(String where, String when)
+            throws SQLException {
+        insert(2);
+        try (Connection application = POSTGRES.connect();
+                Statement delete = application.createStatement()) {
+            delete.execute("BEGIN; DELETE FROM outbox WHERE id = 1");
+
+            assertThat(number(lab.start(events().where(where).when(when)), 2)).isEqualTo("1");
+            delete.execute("COMMIT");
+        }
+
+        awaitStates("settled|1");
     }
 
     @Test

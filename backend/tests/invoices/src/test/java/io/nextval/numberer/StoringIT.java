@@ -101,7 +101,7 @@ final class StoringIT {
         cluster(SEQUENCE);
     }
 
-    /** In a table without drafts, the row also waits for a search, which gives it its place. */
+    /** In a plain log, the row also waits for a search, which gives it its place. */
     @ParameterizedTest
     @CsvSource({"id > 0, 3", "1 = 1, 4"})
     void anInvoiceTakesFewRoundTripsWithItsInsert(String when, int expected) throws SQLException {

@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -60,6 +61,11 @@ public record JdbcColumns(
             Pattern.compile(
                     "(?i)(created?|creation|inserted)_?(at|on|date|time)?|date_?(created|creation)|datec");
 
+    /** An order that begins with a column, ascending. */
+    private static final Pattern FIRST_COLUMN =
+            Pattern.compile(
+                    "(?is)\\s*((?!\\d)(?:[\\p{L}\\w$.]|\"[^\"]+\"|`[^`]+`|\\[[^]]+])++)(?:\\s+ASC)?\\s*(?:,.*)?");
+
     /** The types that the database reports. */
     private record Types(ValueType id, ValueType number, boolean allowsNull, ValueType series) {}
 
@@ -87,8 +93,19 @@ public record JdbcColumns(
         return isolation;
     }
 
-    /** Checks the table and its columns. */
+    /** Checks the columns of a table that is not declared an event log. */
     public TableDescription describe(Connections connections, SequenceName sequence)
+            throws SQLException {
+        return describe(connections, sequence, false);
+    }
+
+    /**
+     * Checks the table and its columns.
+     *
+     * @param isEventLog requires that there is no date, series or {@code when}
+     */
+    public TableDescription describe(
+            Connections connections, SequenceName sequence, boolean isEventLog)
             throws SQLException {
         Probes probes = new Probes(connections, table);
         String product =
@@ -128,7 +145,7 @@ public record JdbcColumns(
                                 date == null
                                         ? Dates.NONE
                                         : setsDate ? Dates.SET_IF_NULL : Dates.GIVEN,
-                                !when.equals(TableDescription.ALL)),
+                                isEventLog || isPlainLog(probes, types.id)),
                         escaped.apply(where),
                         escaped.apply(when),
                         TableDescription.ALL,
@@ -148,6 +165,27 @@ public record JdbcColumns(
                             .formatted(timestampZone));
         }
         return description;
+    }
+
+    /**
+     * Whether the table keeps its order without being declared a log. A row could leave a condition
+     * after it has drawn, and only an integer can count the inserts.
+     */
+    private boolean isPlainLog(Probes probes, ValueType idType) throws SQLException {
+        if (series != null
+                || date != null
+                || !when.equals(TableDescription.ALL)
+                || !where.equals(TableDescription.ALL)) {
+            return false;
+        } else if (orderBy == null) {
+            return idType == ValueType.INTEGER;
+        }
+        Matcher first = FIRST_COLUMN.matcher(orderBy);
+        return first.matches()
+                && probes.attempt(
+                                probes.select(first.group(1)),
+                                none -> ValueType.of(none.getMetaData(), 1))
+                        == ValueType.INTEGER;
     }
 
     /** A numeric series need not be an integer of 64 bits. */

@@ -1,11 +1,17 @@
 package io.nextval.server.cli.attach;
 
+import io.nextval.numbering.sql.catalog.TableCatalog;
+import io.nextval.numbering.sql.catalog.TableCatalog.Field;
+import io.nextval.numbering.sql.catalog.TableCatalog.Index;
 import io.nextval.sql.model.SequenceDefinition;
 
 import java.sql.SQLException;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Judges whether a table keeps the order of its events, and each event itself. One thread. */
 record EventLogChecks(TargetTable target, Request.Accepted accepted, Findings findings) {
@@ -26,10 +32,9 @@ record EventLogChecks(TargetTable target, Request.Accepted accepted, Findings fi
     List<String> check(SequenceDefinition sequence) throws SQLException {
         InsertOrder order = new InsertOrder(target);
         if (!target.described().isEventLog()) {
-            // Such a table keeps its order too, but only an event log is promised that.
-            boolean keepsOrder =
-                    target.columns().date() == null && target.columns().series() == null;
-            String problem = keepsOrder ? order.problem() : null;
+            // Such a table may be a log too, but only a declared one is promised its order.
+            boolean mayBeLog = target.columns().date() == null && target.columns().series() == null;
+            String problem = mayBeLog ? order.problem() : null;
             if (problem != null) {
                 findings.notes.add(problem);
             }
@@ -37,6 +42,7 @@ record EventLogChecks(TargetTable target, Request.Accepted accepted, Findings fi
         }
         checkCascades();
         checkWidth(sequence);
+        checkScope();
         noteDeletes();
         String problem = order.problem();
         if (problem != null) {
@@ -61,6 +67,28 @@ record EventLogChecks(TargetTable target, Request.Accepted accepted, Findings fi
         findings.notes.add(
                 "the guard refuses to delete an event that has no number, even in the transaction that inserts it, so stop any relay that deletes the rows it has sent. It cannot see %s. Delete only the oldest events, whose numbers are settled and read"
                         .formatted(unguarded));
+    }
+
+    /** Without partial indexes, the index of the due rows also has all rows outside the log. */
+    private void checkScope() {
+        TableCatalog catalog = target.catalog();
+        Set<Field> columns = new LinkedHashSet<>(List.of(target.number()));
+        columns.addAll(catalog.mentioned(target.columns().where()));
+        if (!(target.dialect() instanceof MySqlDialect) || columns.size() == 1) {
+            return;
+        }
+        for (Index index : catalog.relation().indexes()) {
+            List<String> first = index.parts().stream().limit(columns.size()).toList();
+            if (index.isValid() && catalog.mentioned(String.join(", ", first)).equals(columns)) {
+                return;
+            }
+        }
+        findings.harms.add(
+                "each event waits for a search, which would read all rows outside where, because they never get a number. Create an index that begins with (%s). If where does not compare these columns with constants, first move the condition into a generated column"
+                        .formatted(
+                                columns.stream()
+                                        .map(Field::name)
+                                        .collect(Collectors.joining(", "))));
     }
 
     private void checkCascades() throws SQLException {

@@ -83,7 +83,7 @@ public record InvoiceTable(
      */
     public TableDescription describe(Connections connections) throws SQLException {
         try {
-            TableDescription table = columns.describe(connections, sequenceName());
+            TableDescription table = columns.describe(connections, sequenceName(), isEventLog);
             refuseQuotedSeries(connections);
             return table;
         } catch (SQLException e) {

@@ -69,6 +69,10 @@ final class KeyedDatabase {
     int searchLimit = Integer.MAX_VALUE;
 
     final Set<Place> hidden = new HashSet<>();
+
+    /** A search lists the rows with these ids, but reading them by id fails. */
+    final Set<Object> unreadable = new HashSet<>();
+
     final Set<Place> locked = new HashSet<>();
 
     /** The documents whose updates a constraint refuses. */

@@ -32,8 +32,8 @@ record KeyedTable(FaultyProcess process, KeyedDatabase database, String name, lo
     @Override
     public Shape shape() {
         return database.hasEvents
-                ? new Shape(true, false, Dates.NONE, false)
-                : new Shape(true, true, Dates.GIVEN, true);
+                ? new Shape(true, false, Dates.NONE, true)
+                : new Shape(true, true, Dates.GIVEN, false);
     }
 
     @Override
@@ -55,6 +55,10 @@ record KeyedTable(FaultyProcess process, KeyedDatabase database, String name, lo
         return process.callDatabase(
                 "read " + freshness + " " + ids,
                 () -> {
+                    if (ids.stream().anyMatch(database.unreadable::contains)) {
+                        throw new RowRefusal(
+                                new SQLException("the query was interrupted", "HY000"));
+                    }
                     Map<Place, Row> state =
                             database.rowsAgo(freshness == Freshness.ANY ? lagNanos : 0);
                     return ids.stream()

@@ -113,6 +113,41 @@ final class NumberingPaceTest implements FaultyProcess.Surroundings {
         assertThat(count(" due")).as("with the regular ones").isBetween(20L, 50L);
     }
 
+    @Test
+    void theSearchesForReportedEventsTakeAFifthOfTheTimeAtMost() {
+        useSeries(0);
+        callNanos = millis(50);
+        Numberer numberer = start("first");
+        for (int i = 0; i < 500; i++) {
+            time.after(
+                    millis(20L * i),
+                    () -> numberer.committed(List.of(commit(1, 0).get(0).place().id())));
+        }
+        time.runUntil(KeyedWorld.seconds(10));
+
+        assertThat(count(" due")).as("with the regular ones").isBetween(20L, 50L);
+    }
+
+    @Test
+    void anUnreadableEventKeepsItsPlaceAndIsReadAgainEverySecond() {
+        useSeries(0);
+        List<Row> events = commit(3, 0);
+        database.unreadable.add(events.get(1).place().id());
+        Numberer numberer = start("first");
+        time.runUntil(millis(5_500));
+
+        assertThat(due()).isEqualTo(2);
+        assertThat(numberer.isFailing()).isTrue();
+        assertThat(numberer.problemOf(events.get(2).place().id())).contains("was interrupted");
+        assertThat(count(" read ")).isLessThan(50);
+
+        database.unreadable.clear();
+        assertThat(nanosUntilNoneIsDue()).isLessThan(KeyedWorld.seconds(2));
+        assertThat(events)
+                .extracting(event -> requireNonNull(database.rows().get(event.place())).number())
+                .containsExactly("1", "2", "3");
+    }
+
     /** A pass has a read, a draw in two parts and a store. */
     @Test
     void aPassDrawsWhileTheOneBeforeItIsStored() {
@@ -163,17 +198,19 @@ final class NumberingPaceTest implements FaultyProcess.Surroundings {
         }
     }
 
-    private void start(String label) {
+    private Numberer start(String label) {
         FaultyProcess process =
                 new FaultyProcess(label, this, time, new SplittableRandom(1), () -> {});
-        new Numberer(
+        Numberer numberer =
+                new Numberer(
                         new KeyedTable(process, database, "invoice", 0),
                         new KeyedLedger(process, cluster, time),
                         document -> time.sleep(KeyedWorld.seconds(1_000)), // settling is slow here
                         new Log(message -> {}),
                         new Numberer.Host(process, process, List::of),
-                        Duration.ofSeconds(1))
-                .start();
+                        Duration.ofSeconds(1));
+        numberer.start();
+        return numberer;
     }
 
     private List<Row> commit(int count, int series) {

@@ -14,6 +14,7 @@ import jakarta.persistence.Column;
 import jakarta.persistence.Embeddable;
 import jakarta.persistence.Entity;
 import jakarta.persistence.GeneratedValue;
+import jakarta.persistence.GenerationType;
 import jakarta.persistence.Id;
 
 import org.hibernate.JDBCException;
@@ -102,6 +103,42 @@ final class AfterCommitTablesIT {
     void theIdCanBeTheKey() throws SQLException {
         KeyIsId bill = numbered(shop.open(KeyIsId.class), new KeyIsId());
         assertThat(keys()).containsExactly("row@key:" + bill.id);
+    }
+
+    @Entity(name = "Bill")
+    static class FromBlock {
+        @Id @GeneratedValue long id;
+
+        @NextvalSequence(value = "s", afterCommit = true)
+        @Nullable String code;
+    }
+
+    @Test
+    void aLowerIdFromAnotherBlockDoesNotGoFirst() throws SQLException {
+        SessionFactory factory = shop.open(FromBlock.class);
+        numbered(factory, new FromBlock());
+        Shop.sql("INSERT INTO Bill (id) VALUES (-50)");
+
+        assertThat(numbered(factory, new FromBlock()).code).isEqualTo("2");
+    }
+
+    @Entity(name = "Bill")
+    static class Counted {
+        @Id
+        @GeneratedValue(strategy = GenerationType.IDENTITY)
+        long id;
+
+        @NextvalSequence(value = "s", afterCommit = true)
+        @Nullable String code;
+    }
+
+    @Test
+    void aPlainEntityWithAnIdentityKeepsTheOrderOfItsInserts() throws SQLException {
+        SessionFactory factory = shop.open(Counted.class);
+        numbered(factory, new Counted());
+        Shop.sql("INSERT INTO Bill DEFAULT VALUES");
+
+        assertThat(numbered(factory, new Counted()).code).isEqualTo("3");
     }
 
     @Entity(name = "Bill")

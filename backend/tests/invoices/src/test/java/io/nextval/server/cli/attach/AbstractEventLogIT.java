@@ -70,6 +70,11 @@ abstract class AbstractEventLogIT extends AbstractFindingsIT {
     @Test
     void anEventLogGuardsOnlyItsOwnRows() throws Exception {
         Site site = log("log_scope", "");
+        if (product(site).matches("mysql|mariadb")) {
+            assertThat(site.refusedLog("--where=kind = 'sale'"))
+                    .contains("an index that begins with (number, kind)");
+            site.execute("CREATE INDEX sales ON outbox (number, kind)");
+        }
         site.runScript(site.migration(site.outbox("--event-log", "--where=kind = 'sale'")).strip());
         site.execute(
                 EVENT, EVENT.replace("sale", "note"), "DELETE FROM outbox WHERE kind = 'note'");
