@@ -168,7 +168,7 @@ final class AuditCommand implements Callable<Integer> {
             names = "--purged-up-to",
             paramLabel = "N",
             description =
-                    "In an event log, any event up to number N may have been deleted, and no later one. Default: the oldest events of each table, as far as the rows prove that.")
+                    "In an event log, any event up to number N may have been deleted, and no later one. Default: the events before the first one that remains in any table.")
     private @Nullable Long purgedUpTo;
 
     @Option(

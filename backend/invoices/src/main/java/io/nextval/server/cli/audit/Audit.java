@@ -167,7 +167,7 @@ public final class Audit implements Closeable {
         TableRows tableRows = new TableRows(documents.unnumbered());
         KeyComparison keys = new KeyComparison(tableRows, known, keyOptions);
         if (settledBefore != null) {
-            deleted = new DeletedEvents(documents.unnumbered(), settledBefore, purgedUpTo);
+            deleted = new DeletedEvents(documents.unnumbered().size(), settledBefore, purgedUpTo);
         }
         Comparison comparison =
                 new Comparison(
@@ -203,7 +203,7 @@ public final class Audit implements Closeable {
         }
         keys.addUnchecked(report);
         if (deleted != null) {
-            deleted.describe(join, report);
+            deleted.describe(report);
         }
         if (!sources.isEmpty()) {
             comparison.describe(

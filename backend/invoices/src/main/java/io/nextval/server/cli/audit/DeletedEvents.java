@@ -4,35 +4,31 @@ import io.nextval.server.auditreport.AuditReport;
 import io.nextval.server.auditreport.AuditReport.Finding;
 import io.nextval.server.auditreport.Counts;
 import io.nextval.server.auditreport.ReportedAccount;
-import io.nextval.server.cli.documents.DocumentJoin;
 import io.nextval.server.cli.documents.NumberedDocument;
 import io.nextval.server.cli.documents.OldestEvents;
-import io.nextval.server.cli.documents.source.UnnumberedRows;
 import io.nextval.sql.model.Days;
 
 import org.jspecify.annotations.Nullable;
-
-import java.util.List;
-import java.util.LongSummaryStatistics;
 
 /**
  * Decides which settled numbers of an event log may lack their rows. One thread.
  *
  * <p>A number before all remaining events belongs to the oldest. One after the first event of every
  * table does not, and is a discrepancy. Between the two, a number may be the purged event of one
- * table or a hole in another. It passes only if {@link IdGaps} proves that no table has a hole
- * there, and if a later event exists, because a database that was set back lacks the newest ones.
- * Anything else is a doubt, which only the user's statement of how far the purge went resolves.
+ * table or a hole in another. Ids cannot tell, because a restored database uses them again. That is
+ * a doubt, and so is a log without any event. Only the user's statement of how far the purge went
+ * resolves it.
  */
 final class DeletedEvents {
-    private final List<UnnumberedRows> tables;
     private final OldestEvents oldest;
     private final long settledBefore;
     private final @Nullable Long purgedUpTo;
 
-    /** The missing numbers that lie between remaining events, or after them. */
-    private final LongSummaryStatistics interleaved = new LongSummaryStatistics();
+    /** Counts the missing numbers that may be purged or lost. */
+    private long undecided;
 
+    private long firstUndecided;
+    private long lastUndecided;
     private long deleted;
     private long withoutAccount;
     private boolean hasHole;
@@ -44,9 +40,8 @@ final class DeletedEvents {
      * @param settledBefore what {@code settled} returned before the first row was read
      * @param purgedUpTo the user's statement; null if there is none
      */
-    DeletedEvents(List<UnnumberedRows> tables, long settledBefore, @Nullable Long purgedUpTo) {
-        this.tables = tables;
-        this.oldest = new OldestEvents(tables.size());
+    DeletedEvents(int tables, long settledBefore, @Nullable Long purgedUpTo) {
+        this.oldest = new OldestEvents(tables);
         this.settledBefore = settledBefore;
         this.purgedUpTo = purgedUpTo;
     }
@@ -73,12 +68,7 @@ final class DeletedEvents {
             hasHole = true;
             return false;
         }
-        deleted++;
-        if (oldest.precedesLog(number)) {
-            lastOfOldest = number <= settledBefore ? (Long) number : lastOfOldest;
-        } else if (purgedUpTo == null) {
-            interleaved.accept(number);
-        }
+        addMissing(number, number, 1);
         return true;
     }
 
@@ -88,9 +78,22 @@ final class DeletedEvents {
         if (last > settledBefore || !oldest.precedesLog(last) || !isAmongOldest(last)) {
             return false;
         }
-        deleted += range.count();
-        lastOfOldest = last;
+        addMissing(range.number(), last, range.count());
         return true;
+    }
+
+    private void addMissing(long first, long last, long count) {
+        boolean precedesLog = oldest.precedesLog(last);
+        if (purgedUpTo == null && (oldest.isEmpty() || !precedesLog)) {
+            firstUndecided = undecided == 0 ? first : firstUndecided;
+            lastUndecided = last;
+            undecided += count;
+            return;
+        }
+        deleted += count;
+        if (precedesLog && last <= settledBefore) {
+            lastOfOldest = last;
+        }
     }
 
     /** Takes a row that a restore has left in its skipped range, if it is among the oldest. */
@@ -101,58 +104,46 @@ final class DeletedEvents {
     }
 
     /** Adds the result to the report, after the last account. */
-    void describe(DocumentJoin join, AuditReport report) {
-        List<String> doubts = interleaved.getCount() == 0 ? List.of() : doubts(join);
-        doubts.forEach(doubt -> report.addUnchecked(undecided(doubt)));
+    void describe(AuditReport report) {
+        if (undecided > 0) {
+            report.addUnchecked(doubt());
+        }
         if (deleted > 0) {
             report.notCompared(
                     Counts.of(deleted, "deleted event")
                             + (purgedUpTo == null ? "" : " up to number " + purgedUpTo));
         }
-        if (deleted > 0 && oldest.isEmpty()) {
+        if (deleted + undecided > 0 && oldest.isEmpty()) {
             report.explain("No table has an event left.");
         }
         if (withoutAccount > 0) {
             report.notCompared(
                     Counts.of(withoutAccount, "event") + " to which a restore gave no account");
         }
-        if ((hasHole || !doubts.isEmpty()) && purgedUpTo == null) {
+        if ((hasHole || undecided > 0) && purgedUpTo == null) {
             report.explain(
                     "Give every table of the log. If its purges have deleted events up to a number N, add --purged-up-to N.");
         }
     }
 
-    private List<String> doubts(DocumentJoin join) {
-        if (oldest.followsLog(interleaved.getMax())) {
-            return List.of("they include the newest events, which a database may have lost");
-        }
-        return new IdGaps(tables, interleaved.getMin(), interleaved.getMax())
-                .find(join).stream()
-                        .map(table -> "the ids of " + table + " do not rule out a hole there")
-                        .toList();
-    }
-
-    private Finding undecided(String doubt) {
+    private Finding doubt() {
         return new Finding(
                 "purged or lost",
                 "",
                 Days.NONE,
-                interleaved.getMin(),
+                firstUndecided,
                 "",
                 "",
-                "no table has %s from this one to %d. They may be the oldest events of one table, but %s"
-                        .formatted(
-                                Counts.of(interleaved.getCount(), "settled number"),
-                                interleaved.getMax(),
-                                doubt));
+                "no table has %s from this one to %d. A purge may have deleted them, or a database may have lost them"
+                        .formatted(Counts.of(undecided, "settled number"), lastUndecided));
     }
 
     /**
      * The number up to which no account is needed any more; null if there is none. It is that of a
      * deleted event, which the readers have therefore passed. They still need the void and skipped
-     * numbers after it. Empty tables alone are no evidence, because they may be the wrong ones.
+     * numbers after it.
      */
     @Nullable Long lastNeedless() {
-        return oldest.isEmpty() && purgedUpTo == null ? null : lastOfOldest;
+        return lastOfOldest;
     }
 }

@@ -15,7 +15,6 @@ public final class OldestEvents {
     private final long[] firsts;
 
     private long firstOfLog = NO_EVENT;
-    private long lastOfLog = Long.MIN_VALUE;
 
     public OldestEvents(int tables) {
         firsts = new long[tables];
@@ -24,7 +23,6 @@ public final class OldestEvents {
 
     public void add(NumberedDocument row) {
         firstOfLog = Math.min(firstOfLog, row.number());
-        lastOfLog = Math.max(lastOfLog, row.number());
         if (row.table() != NumberedDocument.EXPORT) {
             firsts[row.table() - 1] = Math.min(firsts[row.table() - 1], row.number());
         }
@@ -43,11 +41,6 @@ public final class OldestEvents {
     /** Whether the number precedes every event that is left. */
     public boolean precedesLog(long number) {
         return number < firstOfLog;
-    }
-
-    /** Whether the number follows every event that is left. */
-    public boolean followsLog(long number) {
-        return number > lastOfLog;
     }
 
     public boolean isEmpty() {

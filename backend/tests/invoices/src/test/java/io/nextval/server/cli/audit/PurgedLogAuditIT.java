@@ -28,13 +28,14 @@ final class PurgedLogAuditIT extends EventLogDrill {
             summarize();
         }
         purge(ORDERS, 22);
-        assertThat(drill.audit(0)).contains("Not compared: 12 deleted events");
+        assertThat(drill.audit(1)).contains("no table has 7 settled numbers from this one to 22");
+        assertThat(drill.audit(0, "--purged-up-to=22")).contains("Not compared: 12 deleted events");
         purge(PAYMENTS, 7);
-        assertThat(drill.audit(0)).contains("Not compared: 14 deleted events");
+        assertThat(drill.audit(0, "--purged-up-to=22")).contains("Not compared: 14 deleted events");
 
         db(PAYMENTS, "UPDATE outbox SET num = 33 WHERE num = 28");
         db(PAYMENTS, "DELETE FROM outbox WHERE num = 40");
-        assertThat(drill.audit(1))
+        assertThat(drill.audit(1, "--purged-up-to=22"))
                 .contains("discrepancies: 3.", "has number 33 too")
                 .containsPattern(HOLE.formatted(28))
                 .containsPattern(HOLE.formatted(40));
@@ -85,22 +86,23 @@ final class PurgedLogAuditIT extends EventLogDrill {
         purge(ORDERS, 22);
         db(PAYMENTS, "DELETE FROM outbox WHERE num = 17");
 
-        assertThat(drill.audit(1))
-                .contains("purged or lost", "do not rule out a hole", "--purged-up-to");
+        assertThat(drill.audit(1)).contains("purged or lost", "--purged-up-to");
         assertThat(drill.audit(1, "--purged-up-to=21")).containsPattern(HOLE.formatted(22));
         drill.audit(0, "--purged-up-to=22");
     }
 
     @Test
-    void anEmptyTableExcusesNeitherAHoleNorTheNewestEventsOfAnother() throws Exception {
-        addInTurns(2);
-        purge(ORDERS, 20);
+    void anEmptyTableExcusesNoHoleInADatabaseThatReusesItsIds() throws Exception {
+        add(PAYMENTS, 2);
+        add(ORDERS, 6);
+        purge(PAYMENTS, 2);
         drill.audit(0);
 
-        db(PAYMENTS, "DELETE FROM outbox WHERE num = 20");
-        assertThat(drill.audit(1)).contains("they include the newest events");
-        add(PAYMENTS, 1);
-        assertThat(drill.audit(1)).contains("do not rule out a hole");
+        db(ORDERS, "DELETE FROM outbox WHERE id > 3");
+        assertThat(drill.audit(1)).containsPattern("purged or lost +6 ");
+        db(ORDERS, "ALTER TABLE outbox ALTER COLUMN id RESTART WITH 4");
+        add(ORDERS, 2);
+        assertThat(drill.audit(1)).containsPattern("purged or lost +6 ");
     }
 
     @Test
@@ -131,23 +133,28 @@ final class PurgedLogAuditIT extends EventLogDrill {
         summarize();
         purge(ORDERS, 7);
         drill.sql("ALTER SEQUENCE events PROTECTED");
-        String refusal = drill.audit(1, "--forget");
+        String refusal = drill.audit(1, "--forget", "--purged-up-to=7");
         drill.sql("ALTER SEQUENCE events NO PROTECTED");
         assertThat(refusal).contains("the audit has passed", "NO PROTECTED");
 
-        drill.audit(0, "--forget");
+        drill.audit(0, "--forget", "--purged-up-to=7");
 
         assertThat(drill.accounts()).containsExactly("4|void|", "5|summarized|");
-        drill.audit(0);
+        drill.audit(0, "--purged-up-to=7");
         assertThat(nextEvent()).isEqualTo(10);
     }
 
-    @Test
-    void emptyTablesAloneMakeItForgetNothing() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void emptyTablesAreADoubtUntilTheUserResolvesIt(boolean summarized) throws Exception {
         addInTurns(1);
+        if (summarized) {
+            summarize();
+        }
         both("DELETE FROM outbox");
-        assertThat(drill.audit(0, "--forget")).contains("No table has an event left.");
-        assertThat(drill.accounts()).hasSize(10);
+        assertThat(drill.audit(1, "--forget"))
+                .contains("purged or lost", "10 settled numbers", "No table has an event left.");
+        assertThat(drill.accounts()).isNotEmpty();
 
         drill.audit(0, "--forget", "--purged-up-to=10");
 
