@@ -394,13 +394,22 @@ record PostgresDialect(String searchPath) implements Dialect {
                 (target.catalog().isPartitioned()
                                 ? MOVED.formatted(literal(" WHERE " + key + " = $1)"), key)
                                 : "")
-                        + raise(rules, GuardRules.WAITING_EVENT);
+                        + raiseForWaitingEvent(rules);
         String body =
                 "IF %s THEN\n%sEND IF;\nRETURN NULL;\n"
                         .formatted(
                                 GuardRules.all(rules.isWaitingEvent(), IS_GUARDED),
                                 refuse.indent(2));
-        return trigger(target, name, mark, "AFTER DELETE", "", body);
+        // Without the condition, a purge would queue an event for each row, in unbounded memory.
+        String when = "\n  WHEN " + rules.lacksNumber("OLD");
+        return trigger(target, name, mark, "AFTER DELETE", when, body);
+    }
+
+    private static String raiseForWaitingEvent(GuardRules rules) {
+        return raise(rules, GuardRules.WAITING_EVENT)
+                .replaceFirst(
+                        ";$",
+                        ",\n  HINT = 'For a test database without the numbering, connect with the option -c nextval.correction=on';");
     }
 
     /** The trigger that refuses to truncate a table with an event that has no number. */
@@ -408,9 +417,7 @@ record PostgresDialect(String searchPath) implements Dialect {
         TargetTable target = rules.target();
         String function = qualified(target.catalog().relation(), name);
         String rows = dollarQuoted("rows", " AS OLD WHERE " + rules.isWaitingEvent() + ')');
-        String body =
-                TRUNCATE.formatted(
-                        IS_GUARDED, rows, raise(rules, GuardRules.WAITING_EVENT).indent(6));
+        String body = TRUNCATE.formatted(IS_GUARDED, rows, raiseForWaitingEvent(rules).indent(6));
         String trigger =
                 "CREATE TRIGGER %s BEFORE TRUNCATE ON %s\n  EXECUTE FUNCTION %s()"
                         .formatted(quoted(name), target.table(), function);
@@ -461,9 +468,7 @@ record PostgresDialect(String searchPath) implements Dialect {
         return trigger(target, name, mark, "AFTER INSERT OR UPDATE", "", body);
     }
 
-    /**
-     * It names no other column than the key outside its function, because that blocks ALTER COLUMN.
-     */
+    /** Each column that {@code when} names blocks ALTER COLUMN TYPE, so it names few. */
     private Creation trigger(
             TargetTable target, String name, String mark, String events, String when, String body) {
         String function = qualified(target.catalog().relation(), name);

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -88,6 +89,67 @@ final class PostgresEventLogIT extends AttachFixture {
         site.execute("ALTER TABLE outbox DETACH PARTITION three");
         site.runScript(Site.section(output, "The way back"));
         assertThat(site.rows("SELECT tgname FROM pg_trigger")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aPurgeQueuesNoTriggerEvents(boolean hasPlaceholder) throws Exception {
+        Site site = log();
+        if (hasPlaceholder) {
+            site.execute("ALTER TABLE outbox ALTER number SET DEFAULT 0");
+            site.applyLog("--placeholder=0");
+        } else {
+            site.applyLog();
+        }
+        site.execute(EVENT.formatted(1));
+        site.number();
+        site.execute(EVENT.formatted(1));
+        assertRefused(site, "DELETE FROM outbox", WAITS);
+
+        site.execute(
+                "SET track_functions = 'pl'",
+                "BEGIN",
+                "DELETE FROM outbox WHERE number = 1",
+                "CREATE TABLE called AS SELECT funcname FROM pg_stat_xact_user_functions",
+                "COMMIT");
+
+        assertThat(site.rows("SELECT funcname FROM called")).isEmpty();
+    }
+
+    @Test
+    void theNumberColumnIsWidenedWithoutTheTriggerThatTheErrorNames() throws Exception {
+        Site site = log();
+        site.execute("ALTER TABLE outbox ALTER number TYPE int");
+        site.applyLog("--sequence-options=MAXVALUE 2147483647");
+        String widen = "ALTER TABLE outbox ALTER number TYPE bigint";
+        String trigger =
+                site.rows("SELECT tgname FROM pg_trigger WHERE tgname LIKE '%delete%'").get(0);
+        assertRefused(site, widen, trigger);
+
+        site.execute("DROP FUNCTION " + trigger + " CASCADE", widen);
+        site.applyLog();
+
+        site.execute(EVENT.formatted(1));
+        assertRefused(site, "DELETE FROM outbox", WAITS);
+    }
+
+    @Test
+    void aTestDatabaseCanBeEmptiedWithoutTheNumbering() throws Exception {
+        Site site = log();
+        site.applyLog();
+        String event = EVENT.formatted(1);
+        String[] cleanUp = {event, "DELETE FROM outbox", event, "TRUNCATE outbox", event};
+        site.execute(event);
+        assertRefused(site, "DELETE FROM outbox", "-c nextval.correction=on");
+        assertRefused(site, "TRUNCATE outbox", "-c nextval.correction=on");
+
+        site.execute("CREATE USER tester", "GRANT ALL ON outbox, outbox_id_seq TO tester");
+        String url = postgres.url("tester", site.name()) + "&options=-c%20nextval.correction=on";
+        new Site(site.name(), url, site.cluster(), site.directory()).execute(cleanUp);
+        site.execute("ALTER DATABASE " + site.name() + " SET nextval.correction = 'on'");
+        site.execute(cleanUp);
+
+        assertThat(site.rows("SELECT count(nextval_key) FROM outbox")).containsExactly("1");
     }
 
     @Test
