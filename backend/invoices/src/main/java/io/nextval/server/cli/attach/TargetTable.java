@@ -15,6 +15,7 @@ import io.nextval.numbering.sql.database.Connections;
 import io.nextval.numbering.sql.database.JdbcColumns;
 import io.nextval.rules.SqlQuotes;
 import io.nextval.server.cli.tables.InvoiceTable;
+import io.nextval.server.cli.tables.LogGuard;
 import io.nextval.server.config.StartupException;
 import io.nextval.sql.model.Numbering;
 
@@ -121,10 +122,9 @@ record TargetTable(
                                 .formatted(other, columns.number()));
             }
         }
-        if (triggers.guardsDeletes() && !described.isEventLog()) {
-            throw refusal(
-                    described,
-                    "it is attached as an event log. Add event-log to its description, or first follow docs/reference/attach.md#the-way-back");
+        String omitted = LogGuard.omitted(described, triggers);
+        if (omitted != null) {
+            throw refusal(described, omitted);
         }
         Guard guard = triggers.guard();
         String keySql =

@@ -11,6 +11,7 @@ import io.nextval.numbering.sql.database.JdbcColumns;
 import io.nextval.server.cli.attach.CounterComparison;
 import io.nextval.server.cli.backup.live.Definitions;
 import io.nextval.server.cli.tables.InvoiceTable;
+import io.nextval.server.cli.tables.LogGuard;
 import io.nextval.server.cli.terminal.Streams;
 import io.nextval.server.config.StartupException;
 import io.nextval.sql.model.SequenceDefinition;
@@ -134,6 +135,7 @@ public record Jobs(Resources resources, Duration patience, Streams streams) {
         } catch (SQLException e) {
             throw CheckedTable.failure(table, e);
         }
+        reportLogGuard(table, checked.rows());
         AtomicLong completed = new AtomicLong();
         Numberer numberer =
                 run.add(
@@ -189,7 +191,15 @@ public record Jobs(Resources resources, Duration patience, Streams streams) {
                                                         problem.replaceAll("\\R\\s*", ". "))));
         reportCut(rehearsal);
         reportChecks(table, rehearsal.rows());
+        reportLogGuard(table, rehearsal.rows());
         return rest.waiting() == 0;
+    }
+
+    private void reportLogGuard(InvoiceTable table, SqlTable rows) {
+        String warning = LogGuard.warning(table, rows);
+        if (warning != null) {
+            streams.warn("WARNING: " + warning);
+        }
     }
 
     /** Prints the warnings that a start would log. */

@@ -5,6 +5,7 @@ import io.nextval.numbering.numberer.Backlog.Summary;
 import io.nextval.numbering.numberer.Numberer;
 import io.nextval.numbering.workers.Workers;
 import io.nextval.server.cli.tables.InvoiceTable;
+import io.nextval.server.cli.tables.LogGuard;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.threads.DaemonThreads;
 
@@ -111,6 +112,10 @@ public final class NumberService {
     }
 
     private void number(Table table, CheckedTable checked, Workers workers) {
+        String warning = LogGuard.warning(table.described, checked.rows());
+        if (warning != null) {
+            Resources.LOG.warn("{}", warning);
+        }
         Channels channels = checked.channels();
         if (channels != null && Poolers.dropNotifications(channels.pool())) {
             Resources.LOG.info(

@@ -24,8 +24,8 @@ import java.util.Set;
  * @param columns the table, its columns, the condition for a final row and the order, as SQL
  * @param databaseName the database's name in inferred keys; null if the user has set none
  * @param strictGuard whether a new guard is strict; null if the description does not say
- * @param isEventLog whether the rows are events, which have no date, series or condition for a
- *     final row, and of which the oldest may be deleted
+ * @param eventLog whether the rows are events, which have no date, series or condition for a final
+ *     row, and of which the oldest may be deleted; null if the description does not say
  */
 public record InvoiceTable(
         SourceDatabase database,
@@ -33,7 +33,7 @@ public record InvoiceTable(
         JdbcColumns columns,
         @Nullable String databaseName,
         @Nullable Boolean strictGuard,
-        boolean isEventLog) {
+        @Nullable Boolean eventLog) {
 
     /** The SQLSTATEs of PostgreSQL and of ODBC, which MySQL and H2 use. */
     private static final Set<String> UNDEFINED_COLUMN = Set.of("42703", "42S22");
@@ -44,6 +44,10 @@ public record InvoiceTable(
     /** Returns the table's name as the user wrote it. */
     public String name() {
         return columns.table();
+    }
+
+    public boolean isEventLog() {
+        return Boolean.TRUE.equals(eventLog);
     }
 
     /** Returns the same table with another key column, or with none. */
@@ -68,7 +72,7 @@ public record InvoiceTable(
                         c.touch()),
                 databaseName,
                 strictGuard,
-                isEventLog);
+                eventLog);
     }
 
     /** Returns the sequence's name in the form of the driver's numbering. */

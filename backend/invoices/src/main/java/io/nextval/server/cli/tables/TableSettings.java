@@ -125,7 +125,7 @@ public record TableSettings(Map<TableKey, String> values, @Nullable Path file) {
                 columns,
                 databaseName,
                 flag(TableKey.STRICT_GUARD),
-                isEventLog());
+                eventLog());
     }
 
     /**
@@ -156,9 +156,9 @@ public record TableSettings(Map<TableKey, String> values, @Nullable Path file) {
     }
 
     /** Each refused key would let an event get a lower number than an earlier one. */
-    private boolean isEventLog() {
-        boolean isSet = requireNonNullElse(flag(TableKey.EVENT_LOG), false);
-        if (isSet) {
+    private @Nullable Boolean eventLog() {
+        Boolean isSet = flag(TableKey.EVENT_LOG);
+        if (Boolean.TRUE.equals(isSet)) {
             refuseInEventLog(TableKey.SERIES_COLUMN, "a log has one counter for all its events");
             refuseInEventLog(
                     TableKey.DATE_COLUMN,

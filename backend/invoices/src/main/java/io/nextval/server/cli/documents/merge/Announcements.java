@@ -6,6 +6,7 @@ import io.nextval.server.cli.documents.DocumentJoin;
 import io.nextval.server.cli.documents.FirstAccounts;
 import io.nextval.server.cli.documents.KnownNames;
 import io.nextval.server.cli.documents.NumberedDocument;
+import io.nextval.server.cli.documents.source.DescribedTable;
 import io.nextval.server.cli.documents.source.UnnumberedRows;
 import io.nextval.server.cli.migration.TableKeys;
 import io.nextval.server.state.view.Account;
@@ -45,7 +46,7 @@ final class Announcements implements Closeable {
 
     private boolean hasTables;
     private boolean hasExports;
-    private boolean hasWaitingRows;
+    private List<DescribedTable> withWaitingRows = List.of();
 
     /** Why a number must not be opened again, even if the key of its row is known. */
     private enum Obstacle {
@@ -73,7 +74,11 @@ final class Announcements implements Closeable {
     void survey(List<UnnumberedRows> tables, int sources, DocumentJoin join) throws IOException {
         hasTables = !tables.isEmpty();
         hasExports = tables.size() < sources;
-        hasWaitingRows = tables.stream().anyMatch(table -> table.waitingCount() > 0);
+        withWaitingRows =
+                tables.stream()
+                        .filter(table -> table.waitingCount() > 0)
+                        .map(UnnumberedRows::source)
+                        .toList();
         if (hasTables) {
             inferredKeys = new TableKeys(tables);
             join.visit(inferredKeys);
@@ -232,19 +237,30 @@ final class Announcements implements Closeable {
      * probably drawn them, but so may a deleted row or another table. Only the operator can tell.
      */
     void skipped(long first, long last, String counter) {
-        if (hasWaitingRows) {
+        if (!withWaitingRows.isEmpty()) {
             report.addGap(first, last, counter);
         }
     }
 
-    /** Writes the file, if a document is listed, and returns the lines for the verdict. */
-    List<AnnouncementReport.Line> conclude() throws IOException {
+    /**
+     * Writes the file, if a document is listed, and returns the lines for the verdict.
+     *
+     * @param movesLog whether an event log continues beyond a margin
+     */
+    List<AnnouncementReport.Line> conclude(boolean movesLog) throws IOException {
         List<String> cautions = new ArrayList<>(keyedRows.cautions());
         cautions.addAll(inferredKeys.cautions());
         if (unannounced.count() > 0) {
             report.nameFile(unannounced.write(), unannounced.count());
         }
-        return report.lines(hasExports, cautions);
+        List<AnnouncementReport.Line> lines = new ArrayList<>(report.lines(hasExports, cautions));
+        for (DescribedTable table : withWaitingRows) {
+            String action = movesLog ? OvertakenEvents.action(table, keyedRows) : null;
+            if (action != null) {
+                lines.add(new AnnouncementReport.Line(AnnouncementReport.Kind.ACTION, action));
+            }
+        }
+        return lines;
     }
 
     @Override

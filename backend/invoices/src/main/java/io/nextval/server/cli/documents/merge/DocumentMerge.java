@@ -240,7 +240,7 @@ public final class DocumentMerge implements RecordSink, Closeable {
         summary.acceptedDoubts = objections.summary();
         summary.counters = numbering.hasCounters() ? counters.size() : 0;
         summary.margin = rule.margin();
-        summary.announcements = announcements.conclude();
+        summary.announcements = announcements.conclude(moves && summary.isEventLog);
         return summary;
     }
 

@@ -115,6 +115,11 @@ final class KeyedRows implements DocumentJoin.Visitor {
                 new InSeries(account.series(), NumberedDocument.rowKeyOf(account.key())));
     }
 
+    /** Whether a waiting row without a series will get the number that the records have for it. */
+    boolean hasAccount(String rowKey) {
+        return waitingRows.contains(new InSeries("", rowKey));
+    }
+
     /** Returns the first attempt of a row's key that has no other number. */
     String newKey(NumberedDocument document) {
         RowKey key = Objects.requireNonNull(RowKey.parse(document.rowKey()));

@@ -1,5 +1,6 @@
 package io.nextval.server.cli.documents.source;
 
+import io.nextval.numbering.Document;
 import io.nextval.numbering.sql.SqlTable;
 import io.nextval.numbering.sql.catalog.TakeoverRecord;
 import io.nextval.numbering.sql.catalog.Triggers;
@@ -9,6 +10,7 @@ import io.nextval.numbering.sql.database.Connections.Work;
 import io.nextval.numbering.sql.database.QuestionMarks;
 import io.nextval.server.cli.ids.ColumnRange;
 import io.nextval.server.cli.tables.InvoiceTable;
+import io.nextval.server.cli.tables.LogGuard;
 import io.nextval.server.config.StartupException;
 
 import org.jspecify.annotations.Nullable;
@@ -74,10 +76,51 @@ public final class DescribedTable implements DocumentSource {
                 into.needsAllRows(),
                 connection -> {
                     SqlTable rows = open(connection);
-                    takeover = new Triggers(rows.database(), rows.description()).read().takeover();
+                    Triggers.Found triggers =
+                            new Triggers(rows.database(), rows.description()).read();
+                    requireFit(triggers, rows.database().product(), into);
+                    takeover = triggers.takeover();
                     DescribedRows reader = new DescribedRows(rows, into, unnumbered);
                     query = reader.query();
                     return new Query.Reading(query, reader::read);
+                });
+    }
+
+    private void requireFit(Triggers.Found triggers, String product, SourceRows into) {
+        String problem = LogGuard.omitted(table, triggers);
+        if (problem == null
+                && into.movesCounters()
+                && into.definition().accounts()
+                && !into.definition().numbering().hasCounters()) {
+            problem = LogGuard.undecided(table, triggers, product);
+        }
+        if (problem != null) {
+            throw new StartupException(
+                    StartupException.EXIT_USAGE, "cannot use " + table + ": " + problem);
+        }
+    }
+
+    /** Passes on the rows in the order in which the numbering takes those of one date. */
+    public void readInOrder(Consumer<Document> to) throws IOException {
+        Query.run(
+                table.database(),
+                false,
+                connection -> {
+                    SqlTable rows = open(connection);
+                    TableDescription columns = rows.description();
+                    return new Query.Reading(
+                            QuestionMarks.unescaped(
+                                    "SELECT %s FROM %s WHERE (%s) ORDER BY %s"
+                                            .formatted(
+                                                    rows.queries().columns(false),
+                                                    columns.table(),
+                                                    columns.scope(),
+                                                    columns.orderBy())),
+                            result -> {
+                                while (result.next()) {
+                                    to.accept(rows.queries().document(result));
+                                }
+                            });
                 });
     }
 

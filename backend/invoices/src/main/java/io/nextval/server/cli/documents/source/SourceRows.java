@@ -471,6 +471,10 @@ public final class SourceRows implements Closeable {
 
     /** Whether a replica must be refused, because counters continue directly after these rows. */
     boolean needsAllRows() {
-        return purpose == Purpose.RESTORE && !mayLag;
+        return movesCounters() && !mayLag;
+    }
+
+    boolean movesCounters() {
+        return purpose == Purpose.RESTORE;
     }
 }

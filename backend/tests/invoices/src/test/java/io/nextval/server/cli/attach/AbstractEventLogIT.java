@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 
 import java.nio.file.Files;
 import java.sql.SQLException;
+import java.util.List;
 
 /** The sequence, the guard and the findings of an event log, in every database. */
 abstract class AbstractEventLogIT extends AbstractFindingsIT {
@@ -65,6 +66,34 @@ abstract class AbstractEventLogIT extends AbstractFindingsIT {
                 .contains("it is attached as an event log");
         site.runScript(Site.section(output, "The way back"));
         site.execute("DELETE FROM outbox");
+    }
+
+    @Test
+    void eachCommandNoticesATableFileThatContradictsTheGuard() throws Exception {
+        Site site = log("log_old_file", "");
+        site.run(
+                0,
+                "attach",
+                site.outbox("--sequence-options=", "--apply", "--write-table-file=" + site.file()));
+        String[] old = site.outbox("--key-column=nextval_key");
+        String early = "--table-file=" + site.directory().resolve("early.table");
+        Files.writeString(
+                site.directory().resolve("early.table"),
+                Files.readString(site.file()) + "event-log = true\n");
+        assertThat(site.run(0, "number", early, "--once")).contains("not attached as an event log");
+
+        String refusal = "it is attached as an event log";
+        site.applyLog();
+        assertThat(site.run(0, "number", early, "--once")).doesNotContain("as an event log");
+        site.execute(EVENT);
+        for (String job : List.of("--dry-run", "--once")) {
+            assertThat(site.run(0, "number", site.outbox("--key-column=nextval_key", job)))
+                    .contains(refusal);
+        }
+        assertThat(site.rows("SELECT number FROM outbox")).containsExactly("1");
+        assertThat(site.run(2, "audit", old)).contains(refusal);
+        assertThat(site.run(2, "reconcile", old)).contains(refusal);
+        assertThat(site.planRestore(2, old)).contains(refusal);
     }
 
     @Test

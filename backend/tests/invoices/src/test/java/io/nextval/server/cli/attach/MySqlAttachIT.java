@@ -116,6 +116,28 @@ final class MySqlAttachIT extends AbstractMySqlAttachIT implements AbstractDefin
     }
 
     @Test
+    void aRestoreThatCannotSeeTheGuardAsksWhetherTheTableIsALog() throws Exception {
+        Site site = empty("hidden_log");
+        site.execute(
+                "CREATE TABLE outbox (id bigint AUTO_INCREMENT PRIMARY KEY, number bigint)",
+                "CREATE USER log_reader",
+                "GRANT SELECT ON hidden_log.* TO log_reader");
+        site.applyLog();
+        site.execute("INSERT INTO outbox () VALUES ()");
+        site.number();
+        String described =
+                "database = %s\nsequence = hidden_log.events\ntable = outbox\nnumber-column = number\nkey-column = nextval_key\n"
+                        .formatted(url(site.name(), "log_reader"));
+
+        Files.writeString(site.file(), described);
+        assertThat(site.planRestore(2, site.option())).contains("TRIGGER", "event-log = false");
+        Files.writeString(site.file(), described + "event-log = true");
+        assertThat(site.planRestore(0, site.option())).contains("An event log skips a margin");
+        Files.writeString(site.file(), described + "event-log = false");
+        site.planRestore(0, site.option());
+    }
+
+    @Test
     void refusesABinaryLogOfStatements() throws Exception {
         Site site = site("statements");
         site.execute("SET GLOBAL binlog_format = STATEMENT");

@@ -155,6 +155,18 @@ record Site(String name, String database, String cluster, Path directory) {
                         .toArray(String[]::new));
     }
 
+    /** Dumps the cluster, and plans its restore into an empty one with these options. */
+    String planRestore(int exitCode, String... options) {
+        Path dump = directory.resolve(name + ".dump.sql");
+        run(0, "dump", "-o", dump.toString());
+        Stream<String> plan = Stream.of("--dump=" + dump, "--margin=*=1000", "--dry-run");
+        return new Site(name, database, "jdbc:nextval:mem:" + name, directory)
+                .run(
+                        exitCode,
+                        "restore",
+                        Stream.concat(plan, Stream.of(options)).toArray(String[]::new));
+    }
+
     String option() {
         return "--table-file=" + file();
     }

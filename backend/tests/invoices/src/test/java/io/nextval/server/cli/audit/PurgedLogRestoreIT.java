@@ -92,6 +92,24 @@ final class PurgedLogRestoreIT extends EventLogDrill {
     }
 
     @Test
+    void namesTheWaitingEventsThatLoseTheirPlace() throws Exception {
+        db(ORDERS, "INSERT INTO outbox (num) VALUES (NULL)");
+        String token = Sql.rows(url(ORDERS), "SELECT token FROM outbox").get(0);
+        drill.sql("SELECT number_for('events', 'row@key:" + token + "')");
+        drill.dump();
+        db(ORDERS, "INSERT INTO outbox (num) VALUES (2), (NULL)");
+        db(PAYMENTS, "INSERT INTO outbox (num) VALUES (NULL)");
+        assertThat(drill.restore(0)).contains("no action is needed");
+
+        db(ORDERS, "INSERT INTO outbox (num) VALUES (4), (NULL)");
+
+        assertThat(drill.restore(0))
+                .contains("Verdict: action is needed")
+                .containsOnlyOnce("out of their order")
+                .contains("precede a numbered one: 1 (id=3)");
+    }
+
+    @Test
     void continuesBeyondAccountsThatWereAllForgotten() throws Exception {
         addInTurns(1);
         both("DELETE FROM outbox");
