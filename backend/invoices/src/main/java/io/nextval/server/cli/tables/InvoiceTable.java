@@ -87,7 +87,7 @@ public record InvoiceTable(
      */
     public TableDescription describe(Connections connections) throws SQLException {
         try {
-            TableDescription table = columns.describe(connections, sequenceName(), isEventLog);
+            TableDescription table = columns.describe(connections, sequenceName(), isEventLog());
             refuseQuotedSeries(connections);
             return table;
         } catch (SQLException e) {

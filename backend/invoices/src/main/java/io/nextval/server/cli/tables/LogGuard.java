@@ -37,8 +37,8 @@ public final class LogGuard {
     }
 
     /**
-     * Returns a warning if the two disagree; otherwise null. The numbering goes on, because it
-     * gives the same numbers either way, and its table files change one copy at a time.
+     * Returns a warning if the two disagree; otherwise null. The numbering goes on, because the
+     * table files of a running log change one copy at a time, and a refusal would stop its readers.
      */
     public static @Nullable String warning(InvoiceTable table, SqlTable rows) {
         Triggers.Found triggers;
