@@ -183,6 +183,7 @@ final class NumberingUpgradeFaultIT {
                                 url,
                                 "--table-file=invoice.table",
                                 "--write-table-file=invoice.table",
+                                "--accept-triggers",
                                 "--apply")
                         .directory(directory.toFile())
                         .redirectErrorStream(true)
