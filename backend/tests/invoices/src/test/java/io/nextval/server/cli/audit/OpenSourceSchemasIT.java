@@ -178,7 +178,8 @@ final class OpenSourceSchemasIT {
                         "AV2612-0001",
                         "FA2701-0004",
                         "AV2701-0002");
-        db("UPDATE facture SET final_ref = 'FA2701-0005' WHERE rowid = 5");
+        db(
+                "BEGIN NOT ATOMIC SET @nextval_correction = 1; UPDATE facture SET final_ref = 'FA2701-0005' WHERE rowid = 5; END");
         assertThat(drill.runWith(1, "audit", tableFiles.get(0))).contains("(id=5)");
     }
 
