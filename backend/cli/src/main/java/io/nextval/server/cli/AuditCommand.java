@@ -174,7 +174,7 @@ final class AuditCommand implements Callable<Integer> {
     @Option(
             names = "--forget",
             description =
-                    "If the audit of an event log passes, delete the accounts of the deleted events that precede all remaining ones. Requires the owner of the sequence.")
+                    "If the audit of an event log passes, delete the accounts of the deleted events that precede all remaining ones. Requires --purged-up-to, and the owner of the sequence.")
     private boolean forgets;
 
     AuditCommand(Streams streams, Map<String, String> environment) {
@@ -207,6 +207,9 @@ final class AuditCommand implements Callable<Integer> {
             if ((forgets || purgedUpTo != null) && !given.areEventsOf(definition)) {
                 throw DatabaseOptions.usage(
                         "--forget and --purged-up-to need the tables of an event log, with event-log = true, and an ascending sequence without periods");
+            } else if (forgets && purgedUpTo == null) {
+                throw DatabaseOptions.usage(
+                        "--forget needs --purged-up-to N, because lost events before the remaining ones look like purged ones");
             } else if (forgets && (from != null || to != null)) {
                 throw DatabaseOptions.usage(
                         "--forget needs an audit of the whole log; omit --from and --to");

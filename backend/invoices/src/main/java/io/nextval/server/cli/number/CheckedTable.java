@@ -8,6 +8,7 @@ import io.nextval.numbering.sql.TableOwner;
 import io.nextval.numbering.sql.columns.KeyType;
 import io.nextval.numbering.sql.columns.TableDescription;
 import io.nextval.server.cli.tables.InvoiceTable;
+import io.nextval.server.cli.tables.LogGuard;
 import io.nextval.server.config.StartupException;
 
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,7 @@ record CheckedTable(SqlTable rows, @Nullable Channels channels) {
         DatabasePool pool = resources.pool(table);
         CheckedTable checked = of(table, pool);
         checked.requireReadableDates(table, resources);
+        LogGuard.requireOrder(table, checked.rows);
         TableOwner owner =
                 new TableOwner() {
                     @Override

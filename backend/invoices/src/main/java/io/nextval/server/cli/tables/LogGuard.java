@@ -36,16 +36,32 @@ public final class LogGuard {
                 : null;
     }
 
+    /** Refuses to number a log whose description would lose the order of its events. */
+    public static void requireOrder(InvoiceTable table, SqlTable rows) throws SQLException {
+        Triggers.Found triggers = rows.shape().keepsOrder() ? null : triggers(rows);
+        String refusal = triggers == null ? null : omitted(table, triggers);
+        if (refusal != null) {
+            throw new SQLException(refusal, "42000");
+        }
+    }
+
+    /** Returns null for an unreadable catalog, which the numbering's own checks report. */
+    private static Triggers.@Nullable Found triggers(SqlTable rows) {
+        try {
+            return new Triggers(rows.database(), rows.description()).read();
+        } catch (SQLException e) {
+            return null;
+        }
+    }
+
     /**
-     * Returns a warning if the two disagree; otherwise null. The numbering goes on, because the
-     * table files of a running log change one copy at a time, and a refusal would stop its readers.
+     * Returns a warning if the two disagree; otherwise null. A numbering that keeps the order goes
+     * on, because the table files of a running log change one copy at a time.
      */
     public static @Nullable String warning(InvoiceTable table, SqlTable rows) {
-        Triggers.Found triggers;
-        try {
-            triggers = new Triggers(rows.database(), rows.description()).read();
-        } catch (SQLException e) {
-            return null; // The numbering's own checks report an unreadable catalog.
+        Triggers.Found triggers = triggers(rows);
+        if (triggers == null) {
+            return null;
         }
         String problem =
                 table.isEventLog() && triggers.guard() != null && !triggers.guardsDeletes()

@@ -91,6 +91,9 @@ abstract class AbstractEventLogIT extends AbstractFindingsIT {
                     .contains(refusal);
         }
         assertThat(site.rows("SELECT number FROM outbox")).containsExactly("1");
+        String[] unordered =
+                site.outbox("--key-column=nextval_key", "--order-by=nextval_key", "--once");
+        assertThat(site.run(2, "number", unordered)).contains(refusal);
         assertThat(site.run(2, "audit", old)).contains(refusal);
         assertThat(site.run(2, "reconcile", old)).contains(refusal);
         assertThat(site.planRestore(2, old)).contains(refusal);

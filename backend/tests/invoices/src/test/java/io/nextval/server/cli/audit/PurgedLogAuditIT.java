@@ -110,7 +110,13 @@ final class PurgedLogAuditIT extends EventLogDrill {
         addInTurns(2);
         purge(ORDERS, 12);
         purge(PAYMENTS, 12);
-        assertThat(drill.runWith(1, "audit", "--table-file=" + drill.file(ORDERS), "--forget"))
+        assertThat(
+                        drill.runWith(
+                                1,
+                                "audit",
+                                "--table-file=" + drill.file(ORDERS),
+                                "--forget",
+                                "--purged-up-to=12"))
                 .containsPattern(HOLE.formatted(16));
         assertThat(drill.accounts()).hasSize(20);
     }
@@ -152,7 +158,8 @@ final class PurgedLogAuditIT extends EventLogDrill {
             summarize();
         }
         both("DELETE FROM outbox");
-        assertThat(drill.audit(1, "--forget"))
+        assertThat(drill.audit(2, "--forget")).contains("--forget needs --purged-up-to");
+        assertThat(drill.audit(1))
                 .contains("purged or lost", "10 settled numbers", "No table has an event left.");
         assertThat(drill.accounts()).isNotEmpty();
 

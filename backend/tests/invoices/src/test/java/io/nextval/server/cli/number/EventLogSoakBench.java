@@ -85,7 +85,11 @@ final class EventLogSoakBench {
                 numbering.waitFor();
                 System.out.println(output("number"));
             }
-            run("audit", url, "--forget").lines().limit(12).forEach(System.out::println);
+            String purged = Sql.rows(database, "SELECT min(number) - 1 FROM outbox").get(0);
+            run("audit", url, "--forget", "--purged-up-to=" + purged)
+                    .lines()
+                    .limit(12)
+                    .forEach(System.out::println);
             System.out.println(
                     "accounts and ranges after --forget: "
                             + Sql.rows(url, "SELECT accounts FROM nextval.sequence_usage").get(0));
