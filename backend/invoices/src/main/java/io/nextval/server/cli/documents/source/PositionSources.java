@@ -6,12 +6,14 @@ import io.nextval.server.cli.ids.ColumnRange;
 import io.nextval.server.cli.ids.IdColumns;
 import io.nextval.server.config.StartupException;
 import io.nextval.sql.model.QualifiedName;
+import io.nextval.sql.model.SequenceDefinition;
 
 import org.jspecify.annotations.Nullable;
 
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 
 /**
  * What the operator has given a restore or a recovery to decide where sequences continue.
@@ -30,10 +32,32 @@ public record PositionSources(
     public Margin afterDocuments(QualifiedName name, MarginRule.Known known) {
         List<DescribedTable> log = documents.of(name).eventTables();
         if (log.isEmpty()) {
+            refuseExportOfLog(name, known.definition());
             return margins.afterDocuments(name, known);
         }
         long room = log.stream().mapToLong(table -> room(table, known)).min().orElseThrow();
         return margins.afterEvents(name, known, room);
+    }
+
+    /**
+     * An export has no guard that shows a log. Only the sequence of a log keeps its accounts for as
+     * long as a failover takes, and no longer.
+     */
+    private void refuseExportOfLog(QualifiedName name, SequenceDefinition sequence) {
+        long minutes = TimeUnit.SECONDS.toMinutes(sequence.summarizeAfterSeconds());
+        boolean mayBeLog =
+                !sequence.numbering().hasCounters()
+                        && minutes > 0
+                        && minutes <= TimeUnit.DAYS.toMinutes(1);
+        if (mayBeLog
+                && !margins.lostRows()
+                && !documents.of(name).sources().stream()
+                        .allMatch(DescribedTable.class::isInstance)) {
+            throw new StartupException(
+                    StartupException.EXIT_USAGE,
+                    "sequence %s is summarized within a day, so it may be an event log whose newest events are deleted. Give its tables with --table-file, or add --lost-rows and a --margin"
+                            .formatted(name.toSql()));
+        }
     }
 
     private static long room(DescribedTable table, MarginRule.Known known) {

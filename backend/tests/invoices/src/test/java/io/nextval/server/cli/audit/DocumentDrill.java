@@ -127,6 +127,12 @@ final class DocumentDrill {
         runWith(0, "restore", "--dump=" + dumpFile(), "--margin=*=1000");
     }
 
+    /** Restores the dump into a new cluster, without the table files. */
+    String restoreWith(int exitCode, String option) throws SQLException, InterruptedException {
+        cluster = clusters.empty();
+        return runWith(exitCode, "restore", "--dump=" + dumpFile(), option);
+    }
+
     private String dumpFile() {
         return directory.resolve("dump.sql").toString();
     }

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -34,6 +35,17 @@ final class PurgedLogRestoreIT extends EventLogDrill {
 
         assertThat(nextEvent()).isGreaterThan(20);
         drill.audit(0);
+    }
+
+    @Test
+    void refusesAnExportOfALog() throws Exception {
+        drill.sql("ALTER SEQUENCE events KEEP KEYS '15 minutes' SUMMARIZE AFTER '15 minutes'");
+        add(ORDERS, 2);
+        drill.dump();
+        Path export = Files.writeString(drill.file("export"), "number\n1\n2\n");
+
+        assertThat(drill.restoreWith(2, "--documents=events=" + export))
+                .contains("may be an event log", "--table-file");
     }
 
     @Test
