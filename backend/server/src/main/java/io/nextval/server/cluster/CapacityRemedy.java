@@ -41,7 +41,7 @@ public record CapacityRemedy(SequenceGrowth growth, long freeBytes, long wallMil
             return HEAP
                     + "; the sequence already summarizes its accounts"
                     + (mayBeLog
-                            ? ". If it is an event log, nextval audit --forget frees those of its deleted events"
+                            ? ". If it is an event log, nextval audit --forget --purged-up-to N frees those of its deleted events"
                             : "");
         } else if (fits(age())) {
             return "summarize old accounts with "

@@ -40,7 +40,7 @@ record CheckedTable(SqlTable rows, @Nullable Channels channels) {
         DatabasePool pool = resources.pool(table);
         CheckedTable checked = of(table, pool);
         checked.requireReadableDates(table, resources);
-        LogGuard.requireOrder(table, checked.rows);
+        LogGuard.requireDeclared(table, checked.rows);
         TableOwner owner =
                 new TableOwner() {
                     @Override
@@ -78,7 +78,9 @@ record CheckedTable(SqlTable rows, @Nullable Channels channels) {
     /** As {@link #of}, for a command that does not wait for the database. */
     static CheckedTable orFail(InvoiceTable table, DatabasePool pool) {
         try {
-            return of(table, pool);
+            CheckedTable checked = of(table, pool);
+            LogGuard.requireDeclared(table, checked.rows);
+            return checked;
         } catch (SQLException e) {
             throw failure(table, e);
         }

@@ -3,6 +3,7 @@ package io.nextval.server.cli.tables;
 import io.nextval.numbering.sql.SqlTable;
 import io.nextval.numbering.sql.catalog.Triggers;
 import io.nextval.numbering.sql.columns.TableDescription;
+import io.nextval.numbering.sql.database.Database;
 
 import org.jspecify.annotations.Nullable;
 
@@ -36,37 +37,37 @@ public final class LogGuard {
                 : null;
     }
 
-    /** Refuses to number a log whose description would lose the order of its events. */
-    public static void requireOrder(InvoiceTable table, SqlTable rows) throws SQLException {
-        Triggers.Found triggers = rows.shape().keepsOrder() ? null : triggers(rows);
-        String refusal = triggers == null ? null : omitted(table, triggers);
+    /** Refuses to number a log by an outdated description, which may lose its order. */
+    public static void requireDeclared(InvoiceTable table, SqlTable rows) throws SQLException {
+        Triggers.Found triggers;
+        try {
+            triggers = new Triggers(rows.database(), rows.description()).read();
+        } catch (SQLException e) {
+            if (Database.isOfServer(e)) {
+                throw e;
+            }
+            return; // The numbering's own checks report an unreadable catalog.
+        }
+        String refusal = omitted(table, triggers);
         if (refusal != null) {
             throw new SQLException(refusal, "42000");
         }
     }
 
-    /** Returns null for an unreadable catalog, which the numbering's own checks report. */
-    private static Triggers.@Nullable Found triggers(SqlTable rows) {
-        try {
-            return new Triggers(rows.database(), rows.description()).read();
-        } catch (SQLException e) {
-            return null;
-        }
-    }
-
-    /**
-     * Returns a warning if the two disagree; otherwise null. A numbering that keeps the order goes
-     * on, because the table files of a running log change one copy at a time.
-     */
+    /** Returns a warning for a declared log that is not attached as one; otherwise null. */
     public static @Nullable String warning(InvoiceTable table, SqlTable rows) {
-        Triggers.Found triggers = triggers(rows);
-        if (triggers == null) {
+        if (!table.isEventLog()) {
             return null;
         }
-        String problem =
-                table.isEventLog() && triggers.guard() != null && !triggers.guardsDeletes()
-                        ? "it is not attached as an event log, so no guard keeps its waiting events, and its accounts may fill the cluster's memory. Run nextval attach --apply with this table file"
-                        : omitted(table, triggers);
-        return problem == null ? null : table + " does not fit its description: " + problem;
+        Triggers.Found triggers;
+        try {
+            triggers = new Triggers(rows.database(), rows.description()).read();
+        } catch (SQLException e) {
+            return null; // The numbering's own checks report an unreadable catalog.
+        }
+        return triggers.guard() != null && !triggers.guardsDeletes()
+                ? table
+                        + " is not attached as an event log, so no guard keeps its waiting events, and its accounts may fill the cluster's memory. Run nextval attach --apply with this table file"
+                : null;
     }
 }

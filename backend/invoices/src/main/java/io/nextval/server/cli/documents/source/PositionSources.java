@@ -39,10 +39,7 @@ public record PositionSources(
         return margins.afterEvents(name, known, room);
     }
 
-    /**
-     * An export has no guard that shows a log. Only the sequence of a log keeps its accounts for as
-     * long as a failover takes, and no longer.
-     */
+    /** An export has no guard that shows a log, so a short age of the summaries stands for one. */
     private void refuseExportOfLog(QualifiedName name, SequenceDefinition sequence) {
         long minutes = TimeUnit.SECONDS.toMinutes(sequence.summarizeAfterSeconds());
         boolean mayBeLog =
@@ -50,12 +47,11 @@ public record PositionSources(
                         && minutes > 0
                         && minutes <= TimeUnit.DAYS.toMinutes(1);
         if (mayBeLog
-                && !margins.lostRows()
                 && !documents.of(name).sources().stream()
                         .allMatch(DescribedTable.class::isInstance)) {
             throw new StartupException(
                     StartupException.EXIT_USAGE,
-                    "sequence %s is summarized within a day, so it may be an event log whose newest events are deleted. Give its tables with --table-file, or add --lost-rows and a --margin"
+                    "sequence %s is summarized within a day, so it may be an event log whose newest events are deleted. Give its tables with --table-file"
                             .formatted(name.toSql()));
         }
     }

@@ -87,13 +87,10 @@ abstract class AbstractEventLogIT extends AbstractFindingsIT {
         assertThat(site.run(0, "number", early, "--once")).doesNotContain("as an event log");
         site.execute(EVENT);
         for (String job : List.of("--dry-run", "--once")) {
-            assertThat(site.run(0, "number", site.outbox("--key-column=nextval_key", job)))
+            assertThat(site.run(2, "number", site.outbox("--key-column=nextval_key", job)))
                     .contains(refusal);
         }
-        assertThat(site.rows("SELECT number FROM outbox")).containsExactly("1");
-        String[] unordered =
-                site.outbox("--key-column=nextval_key", "--order-by=nextval_key", "--once");
-        assertThat(site.run(2, "number", unordered)).contains(refusal);
+        assertThat(site.rows("SELECT count(number) FROM outbox")).containsExactly("0");
         assertThat(site.run(2, "audit", old)).contains(refusal);
         assertThat(site.run(2, "reconcile", old)).contains(refusal);
         assertThat(site.planRestore(2, old)).contains(refusal);

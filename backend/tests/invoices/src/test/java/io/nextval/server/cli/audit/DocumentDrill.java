@@ -128,9 +128,13 @@ final class DocumentDrill {
     }
 
     /** Restores the dump into a new cluster, without the table files. */
-    String restoreWith(int exitCode, String option) throws SQLException, InterruptedException {
+    String restoreWith(int exitCode, String... options) throws SQLException, InterruptedException {
         cluster = clusters.empty();
-        return runWith(exitCode, "restore", "--dump=" + dumpFile(), option);
+        return runWith(
+                exitCode,
+                "restore",
+                Stream.concat(Stream.of("--dump=" + dumpFile()), Stream.of(options))
+                        .toArray(String[]::new));
     }
 
     private String dumpFile() {

@@ -46,6 +46,13 @@ final class PurgedLogRestoreIT extends EventLogDrill {
 
         assertThat(drill.restoreWith(2, "--documents=events=" + export))
                 .contains("may be an event log", "--table-file");
+        assertThat(
+                        drill.restoreWith(
+                                2,
+                                "--documents=events=" + export,
+                                "--lost-rows",
+                                "--margin=*=1000"))
+                .contains("may be an event log");
     }
 
     @Test
