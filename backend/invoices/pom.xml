@@ -78,6 +78,13 @@
       </exclusions>
     </dependency>
     <dependency>
+      <!-- for javac only, which reads them in the classes of that driver -->
+      <groupId>org.checkerframework</groupId>
+      <artifactId>checker-qual</artifactId>
+      <version>${checker-qual.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
       <scope>provided</scope>
