@@ -27,7 +27,7 @@ import io.nextval.server.cli.importing.SourceRule;
 import io.nextval.server.cli.importing.script.Dump;
 import io.nextval.server.cli.importing.script.lexer.Dialect;
 import io.nextval.server.cli.importing.source.ImportFile;
-import io.nextval.server.cli.importing.source.NameFilter;
+import io.nextval.server.text.NameFilter;
 import io.nextval.server.cli.importing.source.ReadOptions;
 import io.nextval.server.cli.importing.source.Source;
 import io.nextval.server.cli.options.CapsOption;

@@ -18,7 +18,7 @@ import io.nextval.server.cli.importing.ImportOptions;
 import io.nextval.server.cli.importing.Importer;
 import io.nextval.server.cli.importing.Outcome;
 import io.nextval.server.cli.importing.Report;
-import io.nextval.server.cli.importing.source.NameFilter;
+import io.nextval.server.text.NameFilter;
 import io.nextval.server.cli.importing.source.ReadOptions;
 import io.nextval.server.cli.options.AcceptOption;
 import io.nextval.server.cli.options.ChangesOption;

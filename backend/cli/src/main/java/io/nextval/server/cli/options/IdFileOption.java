@@ -1,5 +1,7 @@
 package io.nextval.server.cli.options;
 
+import io.nextval.server.cli.ids.IdSection;
+import io.nextval.server.cli.ids.IdFile;
 import io.nextval.server.cli.ids.IdColumns;
 import io.nextval.server.cli.tables.TableSettings;
 
@@ -24,7 +26,11 @@ public final class IdFileOption {
     }
 
     /** Reads the files. A sequence's name without a schema is in {@code public}. */
+    public List<IdSection> sections(TableSettings.Login login) {
+        return IdFile.read(files, "public", login);
+    }
+
     public IdColumns read(TableSettings.Login login, boolean mayLag) {
-        return IdColumns.read(files, "public", login, mayLag);
+        return IdColumns.of(sections(login), mayLag);
     }
 }

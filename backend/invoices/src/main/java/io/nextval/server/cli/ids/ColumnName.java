@@ -58,6 +58,15 @@ record ColumnName(List<String> parts) {
         return quoted(parts.get(parts.size() - 1), database);
     }
 
+    /** Returns the parts as the database stores them. */
+    List<String> stored(DatabaseMetaData database) throws SQLException {
+        List<String> stored = new ArrayList<>();
+        for (String part : parts) {
+            stored.add(stored(part, database));
+        }
+        return stored;
+    }
+
     private static String quoted(String part, DatabaseMetaData database) throws SQLException {
         return SqlQuotes.identifier(stored(part, database), database.getIdentifierQuoteString());
     }

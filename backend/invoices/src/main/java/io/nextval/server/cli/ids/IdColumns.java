@@ -26,22 +26,24 @@ import java.util.Set;
  * StartupException} that names the line of the id file. One thread.
  */
 public final class IdColumns {
-    private final Map<QualifiedName, List<IdFile.Entry>> entries = new LinkedHashMap<>();
+    private record Entry(SettingsFile.Line line, IdDatabase database, List<IdFile.Column> columns) {}
+
+    private final Map<QualifiedName, List<Entry>> entries = new LinkedHashMap<>();
 
     private IdColumns() {}
 
     /**
-     * Reads id files, without connecting to a database.
+     * Takes the columns that the sections name.
      *
-     * @param schema of the sequences' names that have none
      * @param mayLag whether the user has said that the databases may lack rows
      */
-    public static IdColumns read(
-            List<Path> files, String schema, TableSettings.Login login, boolean mayLag) {
+    public static IdColumns of(List<IdSection> sections, boolean mayLag) {
         IdColumns all = new IdColumns();
-        for (Path file : files) {
-            for (IdFile.Entry entry : IdFile.read(file, schema, login, mayLag)) {
-                all.entries.computeIfAbsent(entry.sequence(), name -> new ArrayList<>()).add(entry);
+        for (IdSection section : sections) {
+            IdDatabase database = new IdDatabase(section.source(), section.line(), mayLag);
+            for (IdFile.Entry entry : section.entries()) {
+                entry.columns().forEach(database::add);
+                all.entries.computeIfAbsent(entry.sequence(), name -> new ArrayList<>()).add(new Entry(entry.line(), database, entry.columns()));
             }
         }
         return all;
@@ -101,7 +103,7 @@ public final class IdColumns {
     Reading read(QualifiedName name, IdRule rule) throws IOException {
         List<StoredIds> stored = new ArrayList<>();
         List<String> report = new ArrayList<>();
-        for (IdFile.Entry entry : entriesOf(name)) {
+        for (Entry entry : entriesOf(name)) {
             for (IdFile.Column column : entry.columns()) {
                 StoredIds ids = entry.database().read(column, rule);
                 report.add(column.name() + " in " + entry.database() + ": " + describe(ids, rule));
@@ -153,7 +155,7 @@ public final class IdColumns {
         return entriesOf(name).get(0).line();
     }
 
-    private List<IdFile.Entry> entriesOf(QualifiedName name) {
+    private List<Entry> entriesOf(QualifiedName name) {
         return Objects.requireNonNull(entries.get(name));
     }
 }

@@ -1,5 +1,6 @@
 package io.nextval.server.cli.ids;
 
+import io.nextval.server.cli.connect.SourceDatabase;
 import io.nextval.server.cli.tables.SettingsFile;
 import io.nextval.server.cli.tables.SettingsFile.Line;
 import io.nextval.server.cli.tables.TableKey;
@@ -15,12 +16,15 @@ import java.util.Map;
 
 /**
  * Reads an id file. Each {@code database} begins a section with a login of its own, and within it
- * each {@code sequence} is followed by its {@code columns}.
+ * each {@code sequence} is followed by its {@code columns}. The {@link SequencePatterns} may stand
+ * anywhere in a section.
  */
-final class IdFile {
+public final class IdFile {
     private static final String DATABASE = TableKey.DATABASE.key();
     private static final String SEQUENCE = TableKey.SEQUENCE.key();
     private static final String COLUMNS = "columns";
+    private static final String SEQUENCES = "sequences";
+    private static final String EXCLUDE = "exclude";
     private static final List<TableKey> LOGIN =
             List.of(TableKey.DATABASE, TableKey.DATABASE_USER, TableKey.DATABASE_PASSWORD_FILE);
     private static final SettingsFile SYNTAX =
@@ -32,6 +36,8 @@ final class IdFile {
                             DATABASE,
                             TableKey.DATABASE_USER.key(),
                             TableKey.DATABASE_PASSWORD_FILE.key(),
+                            SEQUENCES,
+                            EXCLUDE,
                             SEQUENCE,
                             COLUMNS));
 
@@ -41,34 +47,50 @@ final class IdFile {
     record Column(ColumnName name, Line line) {}
 
     /** The columns of one sequence in one database, and the line that names the sequence. */
-    record Entry(QualifiedName sequence, Line line, IdDatabase database, List<Column> columns) {}
+    record Entry(QualifiedName sequence, Line line, List<Column> columns) {}
 
     /**
-     * Checks the file, without connecting to a database.
+     * Checks the files, without connecting to a database, and returns their databases in order.
      *
      * @param schema of a sequence's name that has none
      */
-    static List<Entry> read(Path file, String schema, TableSettings.Login login, boolean mayLag) {
+    public static List<IdSection> read(List<Path> files, String schema, TableSettings.Login login) {
+        return files.stream().flatMap(file -> read(file, schema, login).stream()).toList();
+    }
+
+    private static List<IdSection> read(Path file, String schema, TableSettings.Login login) {
         List<Line> lines = SYNTAX.read(file);
         if (lines.isEmpty()) {
             throw new StartupException(
                     StartupException.EXIT_USAGE,
                     file + " names no column; it needs the keys database, sequence and columns");
         }
-        List<Entry> entries = new ArrayList<>();
-        for (List<Line> section : split(lines, DATABASE)) {
-            IdDatabase database = database(section, file, login, mayLag);
-            List<Line> rest = section.stream().filter(line -> !isLogin(line)).toList();
-            if (rest.isEmpty()) {
-                throw section.get(0)
-                        .refusal(
-                                "this database has no sequence; add sequence and columns below it");
-            }
-            for (List<Line> part : split(rest, SEQUENCE)) {
-                entries.add(entry(part, database, schema));
-            }
+        return split(lines, DATABASE).stream()
+                .map(section -> section(section, database(section, file, login), schema))
+                .toList();
+    }
+
+    private static IdSection section(List<Line> section, SourceDatabase database, String schema) {
+        List<Line> includes = withKeys(section, SEQUENCES);
+        List<Line> excludes = withKeys(section, EXCLUDE);
+        List<Line> named = withKeys(section, SEQUENCE, COLUMNS);
+        if (includes.isEmpty() && !excludes.isEmpty()) {
+            throw excludes.get(0)
+                    .refusal("this database has no pattern; add sequences = *, or remove exclude");
+        } else if (includes.isEmpty() && named.isEmpty()) {
+            throw section.get(0)
+                    .refusal(
+                            "this database has no sequence; add sequence and columns below it, or sequences = * for PostgreSQL");
         }
-        return entries;
+        return new IdSection(
+                database,
+                section.get(0),
+                split(named, SEQUENCE).stream().map(part -> entry(part, schema)).toList(),
+                includes.isEmpty() ? null : SequencePatterns.of(includes, excludes));
+    }
+
+    private static List<Line> withKeys(List<Line> lines, String... keys) {
+        return lines.stream().filter(line -> List.of(keys).contains(line.key())).toList();
     }
 
     /** Begins a new list at each line with this key. */
@@ -87,12 +109,8 @@ final class IdFile {
         return parts;
     }
 
-    private static boolean isLogin(Line line) {
-        return LOGIN.stream().anyMatch(key -> key.key().equals(line.key()));
-    }
-
-    private static IdDatabase database(
-            List<Line> section, Path file, TableSettings.Login login, boolean mayLag) {
+    private static SourceDatabase database(
+            List<Line> section, Path file, TableSettings.Login login) {
         Map<TableKey, String> values = new EnumMap<>(TableKey.class);
         for (Line line : section) {
             for (TableKey key : LOGIN) {
@@ -106,10 +124,10 @@ final class IdFile {
         Line first = section.get(0);
         TableSettings.requireUrl(
                 first.value(), remedy -> first.refusal("bad value for database: " + remedy));
-        return new IdDatabase(new TableSettings(values, file).database(login), first, mayLag);
+        return new TableSettings(values, file).database(login);
     }
 
-    private static Entry entry(List<Line> part, IdDatabase database, String schema) {
+    private static Entry entry(List<Line> part, String schema) {
         Line first = part.get(0);
         QualifiedName sequence =
                 TableSettings.sequence(
@@ -124,7 +142,6 @@ final class IdFile {
             throw first.refusal(
                     "this sequence has no columns; add a line such as columns = orders.id below it");
         }
-        columns.forEach(database::add);
-        return new Entry(sequence, first, database, List.copyOf(columns));
+        return new Entry(sequence, first, List.copyOf(columns));
     }
 }

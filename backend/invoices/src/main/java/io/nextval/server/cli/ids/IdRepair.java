@@ -77,7 +77,7 @@ public final class IdRepair {
         }
         ids.requirePlain(name, definition);
         LiveSequence live = new LiveSequence(cluster, name, definition);
-        List<IdOptimizer> recorded = OptimizerList.of(comment(name)).optimizers();
+        List<IdOptimizer> recorded = OptimizerList.of(ClusterMark.comment(cluster, name)).optimizers();
         IdColumns.Reading found =
                 ids.read(name, new IdRule(definition, recorded, definition.start(), false));
         // Clients may be drawing, so only a position that is read after the ids can be behind them.
@@ -94,18 +94,6 @@ public final class IdRepair {
         }
         IdEvidence to = rule.after(found.stored(), found.report());
         return new Move(name, rule.mayRepeat(found.stored()), to);
-    }
-
-    private @Nullable String comment(QualifiedName name) throws SQLException {
-        try (PreparedStatement query =
-                cluster.prepareStatement(
-                        "SELECT comment FROM nextval.sequences WHERE schema = ? AND name = ?")) {
-            query.setString(1, name.schema());
-            query.setString(2, name.name());
-            try (ResultSet row = query.executeQuery()) {
-                return row.next() ? row.getString(1) : null;
-            }
-        }
     }
 
     private void advance(Move move) throws SQLException {

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 final class SettingValues {
 
     private static final Set<String> CONDITIONS = Set.of("where", "when");
-    private static final Set<String> LISTS = Set.of("order-by", "columns");
+    private static final Set<String> LISTS = Set.of("order-by", "columns", "sequences", "exclude");
     private static final Set<String> EXPRESSIONS = Set.of("series-column", "date-column");
     private static final Set<String> NAMES =
             Set.of("sequence", "table", "id-column", "key-column", "number-column", "touch-column");

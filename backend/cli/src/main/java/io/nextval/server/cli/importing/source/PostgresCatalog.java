@@ -1,5 +1,6 @@
 package io.nextval.server.cli.importing.source;
 
+import io.nextval.server.cli.ids.LocalCatalog;
 import io.nextval.server.cli.ids.ColumnRange;
 
 import org.jspecify.annotations.Nullable;
@@ -12,8 +13,7 @@ import java.util.List;
 
 /**
  * PostgreSQL, 10 and newer. Serial and identity columns have sequences of their own, which are
- * imported under their names. A column counts if its default is the bare {@code nextval} of the
- * sequence, or if it owns the sequence and has no default.
+ * imported under their names.
  */
 final class PostgresCatalog implements SourceCatalog {
     private static final String SEQUENCES =
@@ -41,28 +41,14 @@ final class PostgresCatalog implements SourceCatalog {
     private static final String COLUMNS =
             SELECT_COLUMN
                     + """
-            FROM (SELECT refobjid AS relation, refobjsubid AS number
-                  FROM pg_catalog.pg_depend
-                  WHERE classid = 'pg_catalog.pg_class'::regclass AND objid = ?::oid
-                    AND refclassid = 'pg_catalog.pg_class'::regclass
-                    AND deptype IN ('a', 'i') AND refobjsubid > 0
-                    AND NOT EXISTS (SELECT FROM pg_catalog.pg_attrdef
-                                    WHERE adrelid = refobjid AND adnum = refobjsubid)
-                  UNION
-                  SELECT f.adrelid, f.adnum
-                  FROM pg_catalog.pg_depend d
-                  JOIN pg_catalog.pg_attrdef f ON f.oid = d.objid
-                  WHERE d.classid = 'pg_catalog.pg_attrdef'::regclass AND d.refobjid = ?::oid
-                    AND d.refclassid = 'pg_catalog.pg_class'::regclass
-                    AND pg_get_expr(f.adbin, f.adrelid)
-                        ~ '^[(]*nextval[(]''([^'']|'''')*''::regclass[)]([)]|::[a-z ]+([(][0-9,]+[)])*)*$') x
+            FROM (%s) x
             JOIN pg_catalog.pg_class t ON t.oid = x.relation
             JOIN pg_catalog.pg_namespace n ON n.oid = t.relnamespace
             JOIN pg_catalog.pg_attribute a ON a.attrelid = x.relation AND a.attnum = x.number
             JOIN pg_catalog.pg_type y ON y.oid = a.atttypid
-            WHERE y.typcategory = 'N'
+            WHERE x.sequence = ?::oid AND y.typcategory = 'N'
             ORDER BY 1, 2, 3\
-            """;
+            """.formatted(LocalCatalog.FILLED_COLUMNS);
 
     /** The primary key that an ORM fills from a sequence with the name of its table. */
     private static final String NAMESAKE_KEY =
@@ -118,7 +104,6 @@ final class PostgresCatalog implements SourceCatalog {
                     columns.add(column(row));
                     ranges.add(range(row));
                 },
-                definition.id,
                 definition.id);
         for (IdColumn column : columns) {
             sequence =

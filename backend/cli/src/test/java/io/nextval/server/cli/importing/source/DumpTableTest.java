@@ -3,6 +3,7 @@ package io.nextval.server.cli.importing.source;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.server.cli.importing.script.Dump;
+import io.nextval.server.text.NameFilter;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

@@ -2,6 +2,8 @@ package io.nextval.server.cli.importing.source;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.server.text.NameFilter;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 

@@ -41,6 +41,9 @@ import io.nextval.wire.Result;
 import io.nextval.wire.Ticket;
 import io.nextval.wire.optimizers.IdOptimizer;
 import io.nextval.wire.optimizers.OptimizerList;
+import io.nextval.wire.optimizers.RangeMark;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.Map;
@@ -58,7 +61,8 @@ import java.util.function.Function;
  * comment if the list changes. Two overlapping optimizers must not both find the list empty. So
  * only the group's leader changes a list, for one statement at a time: each reads the list again
  * after the previous one has its answer. A former leader's change is committed before the next
- * leader's first read, or never. An owner's COMMENT takes its turn too, and keeps the list.
+ * leader's first read, or never. An owner's COMMENT takes its turn too, and keeps the list and the
+ * {@link RangeMark}.
  */
 public final class OptimizerStatement {
     /** Ends the turn of a statement whose answer never comes. */
@@ -123,21 +127,24 @@ public final class OptimizerStatement {
                 new SequenceName(schema, comment.name().name()),
                 group,
                 found -> {
-                    List<IdOptimizer> kept =
-                            OptimizerList.of(found.map(SequenceInfo::comment).orElse(null))
-                                    .optimizers();
-                    String text = OptimizerList.of(comment.comment()).text();
+                    String before = found.map(SequenceInfo::comment).orElse(null);
                     try {
                         return planner.plan(
-                                kept.isEmpty()
-                                        ? comment
-                                        : new CommentOnSequence(
-                                                comment.name(),
-                                                new OptimizerList(text, kept).comment()));
+                                new CommentOnSequence(
+                                        comment.name(), withRecords(comment.comment(), before)));
                     } catch (SqlException e) {
                         return new Answered(FailureFrames.of(e));
                     }
                 });
+    }
+
+    private static @Nullable String withRecords(@Nullable String given, @Nullable String before) {
+        List<IdOptimizer> kept = OptimizerList.of(before).optimizers();
+        String listed =
+                kept.isEmpty()
+                        ? given
+                        : new OptimizerList(OptimizerList.of(given).text(), kept).comment();
+        return RangeMark.isIn(before) ? RangeMark.addTo(listed) : listed;
     }
 
     private Outcome inTurn(
@@ -291,6 +298,14 @@ public final class OptimizerStatement {
                             .formatted(optimizer, name, increment),
                     "Set allocationSize = %s, or change the sequence to INCREMENT BY %s."
                             .formatted(Math.abs(increment), optimizer.size()),
+                    0);
+        } else if (RangeMark.isIn(sequence.comment())
+                && optimizer.overlaps(IdOptimizer.NONE, increment)) {
+            throw Errors.error(
+                    SqlState.EXCLUSION_VIOLATION,
+                    "the optimizer %s would repeat ids of the databases that hold ranges of sequence \"%s\""
+                            .formatted(optimizer, name),
+                    "Use the optimizer pooled or pooled-lo, or an allocationSize of 1.",
                     0);
         } else if (!others.isEmpty()) {
             IdOptimizer first = others.get(0);

@@ -3,10 +3,10 @@ package io.nextval.server.cli.importing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.server.cli.importing.source.Finding;
-import io.nextval.server.cli.importing.source.NameFilter;
 import io.nextval.server.cli.importing.source.OracleCatalog;
 import io.nextval.server.cli.importing.source.ReadOptions;
 import io.nextval.server.cli.importing.source.Source;
+import io.nextval.server.text.NameFilter;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

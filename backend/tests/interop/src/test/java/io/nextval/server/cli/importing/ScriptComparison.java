@@ -6,11 +6,11 @@ import io.nextval.server.cli.importing.script.Dump;
 import io.nextval.server.cli.importing.script.lexer.Dialect;
 import io.nextval.server.cli.importing.source.FileSource;
 import io.nextval.server.cli.importing.source.Finding;
-import io.nextval.server.cli.importing.source.NameFilter;
 import io.nextval.server.cli.importing.source.ReadOptions;
 import io.nextval.server.cli.importing.source.Source;
 import io.nextval.server.cli.importing.source.SourceSequence;
 import io.nextval.server.cli.importing.source.Unreadable;
+import io.nextval.server.text.NameFilter;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

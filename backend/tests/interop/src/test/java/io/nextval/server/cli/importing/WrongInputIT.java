@@ -3,8 +3,8 @@ package io.nextval.server.cli.importing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.nextval.server.cli.importing.source.NameFilter;
 import io.nextval.server.cli.importing.source.ReadOptions;
+import io.nextval.server.text.NameFilter;
 import io.nextval.testkit.SourceTree;
 
 import org.junit.jupiter.api.Test;

@@ -1,4 +1,4 @@
-package io.nextval.server.cli.importing.source;
+package io.nextval.server.text;
 
 import java.util.ArrayList;
 import java.util.List;

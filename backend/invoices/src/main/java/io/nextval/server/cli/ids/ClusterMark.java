@@ -1,0 +1,80 @@
+package io.nextval.server.cli.ids;
+
+import io.nextval.rules.SqlQuotes;
+import io.nextval.sql.model.QualifiedName;
+import io.nextval.wire.optimizers.IdOptimizer;
+import io.nextval.wire.optimizers.RangeMark;
+
+import org.jspecify.annotations.Nullable;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Sets and reads the {@link RangeMark} of a sequence in a running cluster. Stateless. */
+public final class ClusterMark {
+    private ClusterMark() {}
+
+    /**
+     * Records that a sequence has ranges. Call it before each draw of a range; it changes nothing
+     * the second time. Only the first call requires the sequence's owner.
+     *
+     * <p>A database uses each value as one id, so this also claims the optimizer {@code none}. The
+     * cluster then refuses the optimizers that multiply a value, whose ids could lie in a range.
+     *
+     * @throws SQLException 23P01 if the sequence is used with such an optimizer
+     */
+    public static void set(Connection cluster, QualifiedName name) throws SQLException {
+        try (Statement statement = cluster.createStatement()) {
+            statement.execute(
+                    "ALTER SEQUENCE %s ADD OPTIMIZER '%s'"
+                            .formatted(name.toSql(), IdOptimizer.NONE));
+            String comment = comment(cluster, name);
+            if (!RangeMark.isIn(comment)) {
+                statement.execute(
+                        "COMMENT ON SEQUENCE %s IS %s"
+                                .formatted(
+                                        name.toSql(), SqlQuotes.literal(RangeMark.addTo(comment))));
+            }
+        }
+    }
+
+    /** Whether the sequence exists, and has the mark. */
+    public static boolean isSet(Connection cluster, QualifiedName name) throws SQLException {
+        return RangeMark.isIn(comment(cluster, name));
+    }
+
+    /** Returns the sequences that have the mark. */
+    public static List<QualifiedName> all(Connection cluster) throws SQLException {
+        List<QualifiedName> marked = new ArrayList<>();
+        try (PreparedStatement query =
+                cluster.prepareStatement(
+                        "SELECT schema, name, comment FROM nextval.sequences WHERE comment LIKE ?")) {
+            query.setString(1, '%' + RangeMark.addTo(null) + '%');
+            try (ResultSet row = query.executeQuery()) {
+                while (row.next()) {
+                    if (RangeMark.isIn(row.getString(3))) {
+                        marked.add(new QualifiedName(row.getString(1), row.getString(2)));
+                    }
+                }
+            }
+        }
+        return marked;
+    }
+
+    static @Nullable String comment(Connection cluster, QualifiedName name) throws SQLException {
+        try (PreparedStatement query =
+                cluster.prepareStatement(
+                        "SELECT comment FROM nextval.sequences WHERE schema = ? AND name = ?")) {
+            query.setString(1, name.schema());
+            query.setString(2, name.name());
+            try (ResultSet row = query.executeQuery()) {
+                return row.next() ? row.getString(1) : null;
+            }
+        }
+    }
+}
