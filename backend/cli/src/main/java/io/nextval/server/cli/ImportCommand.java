@@ -5,6 +5,7 @@ import io.nextval.server.cli.backup.DumpMarks;
 import io.nextval.server.cli.backup.DumpPositions;
 import io.nextval.server.cli.backup.DumpedSequences;
 import io.nextval.server.cli.backup.KeptSequences;
+import io.nextval.server.cli.backup.live.Definitions;
 import io.nextval.server.cli.backup.position.MarginRule;
 import io.nextval.server.cli.backup.position.MissingMargins;
 import io.nextval.server.cli.backup.position.PositionRule;
@@ -13,6 +14,7 @@ import io.nextval.server.cli.connect.Passwords;
 import io.nextval.server.cli.connect.SourceDatabase;
 import io.nextval.server.cli.connect.Target;
 import io.nextval.server.cli.files.PrivateFile;
+import io.nextval.server.cli.ids.ClusterMark;
 import io.nextval.server.cli.importing.Caps;
 import io.nextval.server.cli.importing.DumpLoader;
 import io.nextval.server.cli.importing.DumpScript;
@@ -27,7 +29,6 @@ import io.nextval.server.cli.importing.SourceRule;
 import io.nextval.server.cli.importing.script.Dump;
 import io.nextval.server.cli.importing.script.lexer.Dialect;
 import io.nextval.server.cli.importing.source.ImportFile;
-import io.nextval.server.text.NameFilter;
 import io.nextval.server.cli.importing.source.ReadOptions;
 import io.nextval.server.cli.importing.source.Source;
 import io.nextval.server.cli.options.CapsOption;
@@ -36,9 +37,11 @@ import io.nextval.server.cli.options.PasswordOptions;
 import io.nextval.server.cli.options.PasswordPromptOption;
 import io.nextval.server.cli.terminal.Streams;
 import io.nextval.server.config.StartupException;
+import io.nextval.server.text.NameFilter;
 import io.nextval.server.text.TextFile;
 import io.nextval.sql.error.SqlState;
 import io.nextval.sql.model.QualifiedName;
+import io.nextval.sql.model.SequenceDefinition;
 
 import org.jspecify.annotations.Nullable;
 
@@ -402,9 +405,10 @@ final class ImportCommand implements Callable<Integer> {
         if (byRule && positions != null && positions.margin().values() == MarginRule.VALUES_MIN) {
             MarginRule.requireKnownAge(Duration.between(positions.taken(), Instant.now()));
         }
+        DumpedSequences sequences = new DumpedSequences();
+        file.read(DumpedSequences::needs, sequences::take);
+        refuseRanged(sequences.ranged().stream().filter(loaded).toList(), target);
         if (byRule && positions != null) {
-            DumpedSequences sequences = new DumpedSequences();
-            file.read(DumpedSequences::needs, sequences::take);
             MissingMargins missing = sequences.missingMargins(positions, loaded);
             if (!missing.isEmpty() && positions.mayBeRefused()) {
                 refuse(missing.referToRestore());
@@ -436,6 +440,24 @@ final class ImportCommand implements Callable<Integer> {
             streams.err().println(DumpMarks.LOST_KEYS.formatted("this dump was taken"));
         }
         return code;
+    }
+
+    /**
+     * Only a sequence that a restore or {@code nextval ranges} has completed is past its ranges.
+     */
+    private void refuseRanged(List<QualifiedName> ranged, Target target) throws SQLException {
+        MissingMargins missing = new MissingMargins();
+        try (Connection cluster = open(target)) {
+            for (QualifiedName name : ranged) {
+                SequenceDefinition here = Definitions.of(cluster, name);
+                if (here == null || here.loading() || !ClusterMark.isSet(cluster, name)) {
+                    missing.addRanged(name);
+                }
+            }
+        }
+        if (!missing.isEmpty()) {
+            refuse(missing.referToRestore());
+        }
     }
 
     /** Stops an import before its first change. A dry run goes on, and says what would stop. */

@@ -101,7 +101,11 @@ final class ReconcileCommand implements Callable<Integer> {
             throw DatabaseOptions.usage(
                     "--id-file names its own sequences and columns; reconcile a table or keys in a separate command");
         }
-        IdColumns ids = idFiles.read(documents.login(streams, environment), false);
+        IdColumns ids =
+                IdColumns.of(
+                        idFiles.sections(documents.login(streams, environment)),
+                        false,
+                        name -> name);
         try (Connection cluster = connection.connect(password, environment)) {
             new IdRepair(cluster, ids).run(dryRun, streams::report);
             return 0;

@@ -1,6 +1,7 @@
 package io.nextval.server.cli;
 
 import io.nextval.server.cli.backup.DumpMarks;
+import io.nextval.server.cli.backup.SequenceChanges;
 import io.nextval.server.cli.backup.position.MarginRule;
 import io.nextval.server.cli.documents.source.DocumentSources;
 import io.nextval.server.cli.documents.source.PositionSources;
@@ -106,7 +107,6 @@ final class RecoverCommand implements Callable<Integer> {
         DocumentSources sources =
                 documents.sources(null, "public", accept.values(), streams, environment);
         List<StoppedNode> retired = new ArrayList<>();
-        IdColumns ids = idFiles.read(documents.login(streams, environment), rule.lostRows());
         try (StoppedNode node = StoppedNode.open(data)) {
             if (node.resumed()) {
                 streams.out().println("Completed an earlier recovery that was interrupted.");
@@ -117,13 +117,12 @@ final class RecoverCommand implements Callable<Integer> {
                 return retire(node);
             }
             with.forEach(copy -> retired.add(StoppedNode.open(copy)));
+            SequenceChanges newer = changes.read();
+            IdColumns ids =
+                    idFiles.read(documents.login(streams, environment), rule.lostRows(), newer);
             return recover(
                     node,
-                    new Recovery(
-                            node,
-                            retired,
-                            new PositionSources(sources, ids, rule),
-                            changes.read()));
+                    new Recovery(node, retired, new PositionSources(sources, ids, rule), newer));
         } finally {
             retired.forEach(StoppedNode::close);
         }

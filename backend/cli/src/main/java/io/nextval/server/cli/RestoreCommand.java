@@ -18,7 +18,6 @@ import io.nextval.server.cli.importing.ImportOptions;
 import io.nextval.server.cli.importing.Importer;
 import io.nextval.server.cli.importing.Outcome;
 import io.nextval.server.cli.importing.Report;
-import io.nextval.server.text.NameFilter;
 import io.nextval.server.cli.importing.source.ReadOptions;
 import io.nextval.server.cli.options.AcceptOption;
 import io.nextval.server.cli.options.ChangesOption;
@@ -34,6 +33,7 @@ import io.nextval.server.cli.restore.RestorePlan;
 import io.nextval.server.cli.restore.RestoreScope;
 import io.nextval.server.cli.terminal.Streams;
 import io.nextval.server.config.StartupException;
+import io.nextval.server.text.NameFilter;
 import io.nextval.server.text.TextFile;
 import io.nextval.sql.error.SqlState;
 
@@ -151,7 +151,7 @@ final class RestoreCommand implements Callable<Integer> {
                             + " is not a file that nextval dump has written; nextval import reads the dumps of other databases");
         }
         SequenceChanges newer = changes.read();
-        IdColumns ids = idFiles.read(documents.login(streams, environment), rule.lostRows());
+        IdColumns ids = idFiles.read(documents.login(streams, environment), rule.lostRows(), newer);
         return restore(
                 dump,
                 positions.renamed(newer::newName),

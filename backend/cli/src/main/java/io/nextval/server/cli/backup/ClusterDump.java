@@ -23,7 +23,9 @@ import io.nextval.sql.model.QualifiedName;
 import io.nextval.sql.model.SequenceDefinition;
 import io.nextval.sql.model.SequenceOptions;
 import io.nextval.sql.statement.AlterSequence;
+import io.nextval.sql.statement.CommentOnSequence;
 import io.nextval.sql.statement.CreateSequence;
+import io.nextval.wire.optimizers.RangeMark;
 
 import java.io.IOException;
 import java.io.Writer;
@@ -265,6 +267,8 @@ public final class ClusterDump {
         }
         boolean counters = definition.numbering().hasCounters();
         boolean records = counters || definition.accounts() || sequence.hasKeys();
+        // No margin covers the ranges that are given later, so a script must not complete it.
+        boolean ranged = hasRanges(sequence);
         if (counters) {
             createLoading(create.name(), create.options());
             out.write(sequence.item().more());
@@ -277,15 +281,30 @@ public final class ClusterDump {
                     create.name(),
                     SequenceOptions.NONE
                             .withStart(definition.start())
-                            .withLoading((records || definition.loading()) ? null : false));
+                            .withLoading(
+                                    (records || ranged || definition.loading()) ? null : false));
         }
         if (definition.loading()) {
             unfinished.add(create.name());
-        } else if (records) {
+        } else if (records && !ranged) {
             endLast.add(create.name());
         }
         if (sequence.damaged()) {
             damaged.add(create.name());
+        }
+    }
+
+    /** The comment is the last of the statements about a sequence. */
+    private static boolean hasRanges(DumpPages.Sequence sequence) throws IOException {
+        String more = sequence.item().more();
+        int start = (";\n" + more).indexOf(";\nCOMMENT ON SEQUENCE ");
+        try {
+            return start >= 0
+                    && Parser.parseStored(more.substring(start, more.lastIndexOf(';')))
+                            instanceof CommentOnSequence last
+                    && RangeMark.isIn(last.comment());
+        } catch (SqlException e) {
+            throw new IOException("cannot read the comment of " + sequence.name().toSql(), e);
         }
     }
 

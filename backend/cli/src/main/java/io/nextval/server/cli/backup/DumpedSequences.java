@@ -9,9 +9,11 @@ import io.nextval.sql.model.SequenceDefinition;
 import io.nextval.sql.statement.AccountCall;
 import io.nextval.sql.statement.AddKeys;
 import io.nextval.sql.statement.AdvanceCounters;
+import io.nextval.sql.statement.CommentOnSequence;
 import io.nextval.sql.statement.CreateSequence;
 import io.nextval.sql.statement.Select;
 import io.nextval.sql.statement.Statement;
+import io.nextval.wire.optimizers.RangeMark;
 
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +21,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -31,17 +34,24 @@ public final class DumpedSequences {
     private final Map<QualifiedName, SequenceDefinition> definitions = new LinkedHashMap<>();
     private final Set<QualifiedName> withKeys = new HashSet<>();
     private final Set<QualifiedName> exhausted = new HashSet<>();
+    private final Set<QualifiedName> ranged = new LinkedHashSet<>();
     private @Nullable QualifiedName created;
 
     /** Whether {@link #take} may need a statement. */
     public static boolean needs(String sql) {
         return sql.contains("CREATE SEQUENCE ")
                 || sql.contains(" ADD KEYS ")
+                || sql.contains("COMMENT ON SEQUENCE ")
                 || sql.startsWith("SELECT ");
     }
 
     public boolean hasKeys(QualifiedName name) {
         return withKeys.contains(name);
+    }
+
+    /** The sequences with ranges, for which no margin of a dump counts. */
+    public Set<QualifiedName> ranged() {
+        return ranged;
     }
 
     /** A margin that the user gave the dump counts, unless the sequence's rate has outgrown it. */
@@ -87,6 +97,9 @@ public final class DumpedSequences {
             }
         } else if (statement instanceof AddKeys keys) {
             withKeys.add(keys.name());
+        } else if (statement instanceof CommentOnSequence comment
+                && RangeMark.isIn(comment.comment())) {
+            ranged.add(comment.name());
         } else if (created != null
                 && (statement instanceof Select || statement instanceof AccountCall)) {
             exhausted.add(created);

@@ -47,7 +47,7 @@ final class DumpMargins {
     /** Reads a dump in UTF-8. One that lacks its first line stays as it is. */
     DumpMargins(Path dump) throws IOException {
         DumpPositions positions = DumpPositions.read(dump, StandardCharsets.UTF_8);
-        if (positions == null || positions.margin().isExact()) {
+        if (positions == null) {
             return;
         }
         mayRefuse = positions.mayBeRefused();
@@ -63,6 +63,13 @@ final class DumpMargins {
                         created.put(sql, create);
                     }
                 }
+            }
+            if (!sequences.ranged().isEmpty()) {
+                sequences.ranged().forEach(unchosen::addRanged);
+                mayRefuse = true;
+                return;
+            } else if (positions.margin().isExact()) {
+                return;
             }
             unchosen = sequences.missingMargins(positions, name -> true);
             for (Map.Entry<String, CreateSequence> each : created.entrySet()) {

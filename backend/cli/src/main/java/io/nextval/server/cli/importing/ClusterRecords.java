@@ -10,6 +10,7 @@ import io.nextval.server.cli.backup.position.Position;
 import io.nextval.server.cli.backup.position.PositionRule;
 import io.nextval.server.cli.backup.records.RecordSink;
 import io.nextval.server.cli.backup.records.RecordSpool;
+import io.nextval.server.cli.ids.ClusterMark;
 import io.nextval.server.cli.importing.source.Finding;
 import io.nextval.server.cli.importing.source.NextvalCatalog;
 import io.nextval.server.cli.importing.source.SourceSequence;
@@ -20,6 +21,8 @@ import io.nextval.sql.model.SequenceDefinition;
 import io.nextval.sql.model.SequenceOptions;
 import io.nextval.sql.statement.AddKeys;
 import io.nextval.sql.statement.AlterSequenceQuota;
+import io.nextval.sql.statement.CommentOnSequence;
+import io.nextval.wire.optimizers.RangeMark;
 
 import java.io.IOException;
 import java.math.BigInteger;
@@ -111,6 +114,13 @@ final class ClusterRecords implements Records, AutoCloseable {
             loads.put(sequence.name(), load);
         }
         readQuotas(loads);
+        for (QualifiedName name : ClusterMark.all(source)) {
+            Pair pair = pairs.get(name);
+            if (pair != null) {
+                Objects.requireNonNull(loads.get(pair.here().name()))
+                        .add(new CommentOnSequence(pair.here(), RangeMark.addTo(null)));
+            }
+        }
         return loads;
     }
 

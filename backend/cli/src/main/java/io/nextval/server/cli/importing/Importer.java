@@ -4,6 +4,7 @@ import io.nextval.rules.SqlQuotes;
 import io.nextval.server.cli.importing.script.Dump;
 import io.nextval.server.cli.importing.source.FileSource;
 import io.nextval.server.cli.importing.source.Finding;
+import io.nextval.server.cli.importing.source.RangedSequence;
 import io.nextval.server.cli.importing.source.ReadOptions;
 import io.nextval.server.cli.importing.source.Source;
 import io.nextval.server.cli.importing.source.SourceReader;
@@ -156,11 +157,34 @@ public final class Importer {
                     "the name has " + bytes + " bytes; the limit is " + NAME_BYTES_MAX + "");
         }
         try {
-            return bring((SourceSequence) finding);
+            return finding instanceof RangedSequence ranged
+                    ? check(ranged)
+                    : bring((SourceSequence) finding);
         } catch (SQLException e) {
             lost = TargetCluster.isLost(e);
             return Outcome.failed(finding, null, TargetCluster.shown(e));
         }
+    }
+
+    /** One source does not show the ranges of the other databases, so an import changes nothing. */
+    private Outcome check(RangedSequence sequence) throws SQLException {
+        QualifiedName name = sequence.range().sequence();
+        Place place =
+                new TargetCluster(cluster.connection(), Objects.requireNonNull(name.schema()))
+                        .place(name.name());
+        String refusal = refusals.get(sequence.name());
+        if (refusal != null) {
+            return Outcome.failed(sequence, place, refusal);
+        }
+        String held = "it holds a range of " + name.toSql();
+        return place == null
+                        || place.next().compareTo(BigInteger.valueOf(sequence.range().last())) <= 0
+                ? Outcome.failed(
+                        sequence,
+                        place,
+                        held
+                                + " that this cluster has not issued; run nextval reconcile with the id file of nextval ranges")
+                : Outcome.of(sequence, place, place.next(), Outcome.Kind.LEFT_ALONE, held);
     }
 
     private Outcome bring(SourceSequence sequence) throws SQLException {

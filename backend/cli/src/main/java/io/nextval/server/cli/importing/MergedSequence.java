@@ -1,6 +1,7 @@
 package io.nextval.server.cli.importing;
 
 import io.nextval.server.cli.importing.source.Finding;
+import io.nextval.server.cli.importing.source.RangedSequence;
 import io.nextval.server.cli.importing.source.SourceSequence;
 import io.nextval.server.cli.importing.source.Unreadable;
 
@@ -8,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
@@ -30,13 +32,25 @@ record MergedSequence(Finding finding, @Nullable String refusal, List<String> re
      */
     static MergedSequence of(String name, List<Share> shares, boolean amongOthers) {
         List<SourceSequence> all = new ArrayList<>();
+        List<RangedSequence> ranged = new ArrayList<>();
         for (Share share : shares) {
             if (share.finding() instanceof Unreadable unreadable) {
                 // The other sources do not tell how far this one has counted.
                 return new MergedSequence(
                         new Unreadable(share.source(), name, unreadable.reason()), null, List.of());
+            } else if (share.finding() instanceof RangedSequence sequence) {
+                ranged.add(sequence);
+            } else {
+                all.add((SourceSequence) share.finding());
             }
-            all.add((SourceSequence) share.finding());
+        }
+        if (!ranged.isEmpty()) {
+            return new MergedSequence(
+                    Collections.max(ranged, Comparator.comparing(each -> each.range().last())),
+                    all.isEmpty()
+                            ? null
+                            : "only some of the sources hold a range of it; add the others to the id file of nextval ranges, and run that command",
+                    List.of());
         }
         Comparator<BigInteger> forward =
                 all.get(0).ascending() ? Comparator.naturalOrder() : Comparator.reverseOrder();

@@ -2,6 +2,7 @@ package io.nextval.server.cli.importing;
 
 import io.nextval.server.cli.backup.live.Definitions;
 import io.nextval.server.cli.backup.position.Position;
+import io.nextval.server.cli.ids.ClusterMark;
 import io.nextval.server.cli.importing.source.SourceSequence;
 import io.nextval.sql.error.SqlState;
 import io.nextval.sql.model.QualifiedName;
@@ -9,9 +10,11 @@ import io.nextval.sql.model.SequenceDefinition;
 import io.nextval.sql.model.SequenceOptions;
 import io.nextval.sql.statement.AlterSequence;
 import io.nextval.sql.statement.AlterSequenceOwner;
+import io.nextval.sql.statement.CommentOnSequence;
 import io.nextval.sql.statement.CreateSequence;
 import io.nextval.sql.statement.Grant;
 import io.nextval.sql.statement.Statement;
+import io.nextval.wire.optimizers.RangeMark;
 
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +47,7 @@ final class SequenceLoad {
     private boolean ends = true;
     private boolean unfinished;
     private boolean isUsed;
+    private boolean hasRanges;
     private Outcome.Kind kind = Outcome.Kind.NOT_TRIED;
 
     /**
@@ -85,6 +89,7 @@ final class SequenceLoad {
 
     /** Adds a statement that only a sequence of this import gets, such as its comment. */
     void add(Statement statement) {
+        hasRanges |= statement instanceof CommentOnSequence text && RangeMark.isIn(text.comment());
         (statement instanceof Grant || statement instanceof AlterSequenceOwner ? privileges : last)
                 .add(statement);
     }
@@ -255,6 +260,9 @@ final class SequenceLoad {
             TargetCluster.execute(cluster, statement.toSql());
         }
         unfinished = false;
+        if (hasRanges && !ClusterMark.isSet(cluster, name)) {
+            ClusterMark.set(cluster, name); // An existing sequence has kept its own comment.
+        }
     }
 
     /** A row of the report about this sequence. */

@@ -5,6 +5,7 @@ import io.nextval.server.cli.importing.script.Dump;
 import io.nextval.server.cli.importing.source.FileSource;
 import io.nextval.server.cli.importing.source.Finding;
 import io.nextval.server.cli.importing.source.IdRange;
+import io.nextval.server.cli.importing.source.RangedSequence;
 import io.nextval.server.cli.importing.source.ReadOptions;
 import io.nextval.server.cli.importing.source.Source;
 import io.nextval.server.cli.importing.source.SourceSequence;
@@ -167,8 +168,10 @@ public final class SeveralSources implements AutoCloseable {
         for (Outcome outcome : Importer.write(findings, importer)) {
             List<String> more = remarks.getOrDefault(outcome.name(), List.of());
             outcomes.add(more.isEmpty() ? outcome : outcome.with(String.join("; ", more)));
-            if (caps != null) {
-                caps.add(outcome, shares.getOrDefault(outcome.name(), List.of()));
+            List<Share> own = shares.getOrDefault(outcome.name(), List.of());
+            if (caps != null
+                    && own.stream().noneMatch(share -> share.finding() instanceof RangedSequence)) {
+                caps.add(outcome, own);
             }
         }
         return outcomes;

@@ -1,12 +1,14 @@
 package io.nextval.server.cli.options;
 
-import io.nextval.server.cli.ids.IdSection;
-import io.nextval.server.cli.ids.IdFile;
+import io.nextval.server.cli.backup.SequenceChanges;
 import io.nextval.server.cli.ids.IdColumns;
+import io.nextval.server.cli.ids.IdFile;
+import io.nextval.server.cli.ids.IdSection;
 import io.nextval.server.cli.tables.TableSettings;
 
 import picocli.CommandLine.Option;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +32,16 @@ public final class IdFileOption {
         return IdFile.read(files, "public", login);
     }
 
-    public IdColumns read(TableSettings.Login login, boolean mayLag) {
-        return IdColumns.of(sections(login), mayLag);
+    /**
+     * Reads the files, and the ranges of their databases.
+     *
+     * @param changes gets the creation of each sequence with ranges, in case that is newer than the
+     *     backup
+     */
+    public IdColumns read(TableSettings.Login login, boolean mayLag, SequenceChanges changes)
+            throws IOException {
+        IdColumns ids = IdColumns.of(sections(login), mayLag, changes::newName);
+        ids.creations(changes::add);
+        return ids;
     }
 }

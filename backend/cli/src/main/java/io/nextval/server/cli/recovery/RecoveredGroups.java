@@ -15,6 +15,7 @@ import io.nextval.server.cli.documents.merge.RestoreVerdict;
 import io.nextval.server.cli.documents.source.PositionSources;
 import io.nextval.server.cli.ids.IdEvidence;
 import io.nextval.server.command.CheckSequencesCommand;
+import io.nextval.server.command.CommentSequenceCommand;
 import io.nextval.server.command.value.CounterChoice;
 import io.nextval.server.command.value.NodeRecord;
 import io.nextval.server.state.GroupState;
@@ -26,6 +27,7 @@ import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.sql.model.Days;
 import io.nextval.sql.model.QualifiedName;
 import io.nextval.sql.statement.AdvanceCounters;
+import io.nextval.wire.optimizers.RangeMark;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -202,6 +204,11 @@ final class RecoveredGroups {
         Long last = ids == null ? null : ids.lastBefore(to, current.definition());
         writer(group, now).move(last == null ? to.value() : last, last != null || to.ended());
         moves.add(new RecoveryMargin(furthest, !furthest.equals(current), to));
+        if (sources.showRanges(RecoveredDocuments.nameOf(now)) && !RangeMark.isIn(now.comment())) {
+            String marked = RangeMark.addTo(now.comment());
+            group.apply(
+                    new CommentSequenceCommand(group.ticket(), now.schema(), now.name(), marked));
+        }
     }
 
     private OfflineWriter writer(OfflineGroup group, SequenceInfo sequence) {

@@ -114,6 +114,9 @@ public final class RestorePlan implements Closeable {
             }
             // A load closes periods before their keys, so the keys follow all accounts.
             keys.read(out);
+            for (RestoredSequence sequence : sequences.values()) {
+                sequence.endLoading(out);
+            }
         }
     }
 
@@ -282,7 +285,7 @@ public final class RestorePlan implements Closeable {
         }
         if (!added.isEmpty()) {
             verdict.require(
-                    "Repeat the statements that gave the sequences of --changes their owners and privileges. They now belong to the user of this command.");
+                    "Repeat the statements that gave the sequences that the dump lacks their owners and privileges. They now belong to the user of this command.");
         }
         return verdict;
     }

@@ -34,6 +34,7 @@ import io.nextval.sql.error.SqlException;
 import io.nextval.sql.model.Days;
 import io.nextval.sql.model.QualifiedName;
 import io.nextval.sql.model.SequenceDefinition;
+import io.nextval.sql.model.SequenceOptions;
 import io.nextval.sql.statement.AccountCall;
 import io.nextval.sql.statement.AddAccounts;
 import io.nextval.sql.statement.AddKeys;
@@ -45,6 +46,7 @@ import io.nextval.sql.statement.CommentOnSequence;
 import io.nextval.sql.statement.CreateSequence;
 import io.nextval.sql.statement.Select;
 import io.nextval.sql.statement.Statement;
+import io.nextval.wire.optimizers.RangeMark;
 
 import org.jspecify.annotations.Nullable;
 
@@ -190,7 +192,11 @@ final class RestoredSequence implements Closeable {
             margin = margins.of(name, known, ids == null ? null : ids.valuesLeft());
             marginWithoutEvidence = margin.values();
         }
-        missing.check(name, known, margin, ids != null);
+        if (sources.lackRanges(name, comment)) {
+            missing.addRanged(name);
+        } else {
+            missing.check(name, known, margin, ids != null);
+        }
     }
 
     static String reason(PositionSources sources, DumpPositions positions) {
@@ -272,7 +278,8 @@ final class RestoredSequence implements Closeable {
             } else {
                 begin(out);
             }
-            String noted = RateNote.comment(known(now), comment, now);
+            String marked = sources.showRanges(name) ? RangeMark.addTo(comment) : comment;
+            String noted = RateNote.comment(known(now), marked, now);
             if (noted != null) {
                 out.take(new CommentOnSequence(name, noted));
             }
@@ -337,6 +344,13 @@ final class RestoredSequence implements Closeable {
         AdvanceCounters.Position exact = exact(dumped);
         exhaustedByMargin |= rule().exhausts(exact);
         return rule().continued(exact);
+    }
+
+    /** A dump leaves a sequence with ranges LOADING, so that only a restore can complete it. */
+    void endLoading(RecordSink out) throws IOException, SQLException {
+        if (RangeMark.isIn(comment)) {
+            out.take(new AlterSequence(name, false, SequenceOptions.NONE.withLoading(false), null));
+        }
     }
 
     /** Writes what the documents add, after the accounts of the dump. */

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A column with its table, and perhaps its schema. Every part is quoted in a query, so it may be a
@@ -21,7 +22,19 @@ record ColumnName(List<String> parts) {
     private static final Pattern PART =
             Pattern.compile(
                     "\\s*+([\\p{L}\\p{N}_$]++|\"(?:[^\"\\p{Cc}]|\"\")++\"|`(?:[^`\\p{Cc}]|``)++`)\\s*+([.,]|$)");
+    private static final Pattern PLAIN = Pattern.compile("[a-z0-9_]+");
     private static final Pattern ASCII_CAPITALS = Pattern.compile("[A-Z]+");
+
+    static ColumnName of(LocalColumn column) {
+        return new ColumnName(
+                Stream.of(column.schema(), column.table(), column.name())
+                        .map(
+                                part ->
+                                        PLAIN.matcher(part).matches()
+                                                ? part
+                                                : SqlQuotes.identifier(part))
+                        .toList());
+    }
 
     /** Reads a list that is separated by commas. */
     static List<ColumnName> parseAll(SettingsFile.Line line) {

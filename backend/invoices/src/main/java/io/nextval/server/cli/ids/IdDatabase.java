@@ -25,6 +25,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * Reads ids from one database of an id file. The first read takes the extremes of all its columns,
@@ -34,6 +35,10 @@ final class IdDatabase {
     private static final Set<Integer> INTEGERS =
             Set.of(Types.TINYINT, Types.SMALLINT, Types.INTEGER, Types.BIGINT);
     private static final Set<Integer> DECIMALS = Set.of(Types.NUMERIC, Types.DECIMAL);
+    private static final int POSTGRES_MIN = 13;
+
+    /** Also matches the URL of a driver that wraps PostgreSQL's. */
+    private static final Pattern MAY_BE_POSTGRES = Pattern.compile("[\\w:-]*:(postgres|pgsql)");
 
     private final SourceDatabase source;
     private final SettingsFile.Line line;
@@ -67,6 +72,40 @@ final class IdDatabase {
 
     void add(IdFile.Column column) {
         columns.add(column);
+    }
+
+    /**
+     * Reads the sequences of this database's section; null if the database is not a PostgreSQL that
+     * can hold ranges. Any such database may hold one, so it must be reachable.
+     */
+    @Nullable ResolvedFile resolve(IdSection section) throws IOException {
+        SettingsFile.Line pattern = section.patternLine();
+        if (pattern == null && !MAY_BE_POSTGRES.matcher(source.url()).lookingAt()) {
+            return null;
+        }
+        try (Connection connection = connect()) {
+            DatabaseMetaData database = connection.getMetaData();
+            if (!database.getDatabaseProductName().equals("PostgreSQL")
+                    || database.getDatabaseMajorVersion() < POSTGRES_MIN) {
+                if (pattern != null) {
+                    throw pattern.refusal(
+                            "a pattern needs PostgreSQL %s or later; name each sequence of %s with sequence and columns"
+                                    .formatted(POSTGRES_MIN, this));
+                }
+                return null;
+            }
+            connection.setAutoCommit(false);
+            ResolvedFile file = section.resolve(connection);
+            // Lost rows excuse no standby here: its primary may be using a later range.
+            if (file.sequences().stream().anyMatch(each -> RangeRecord.of(each.comment()) != null)
+                    || (pattern != null && !mayLag)) {
+                PrimaryCheck.requireAllRows(connection, "SELECT 1");
+            }
+            connection.rollback();
+            return file;
+        } catch (SQLException e) {
+            throw line.refusal("cannot read " + this + ": " + source.words(e));
+        }
     }
 
     /** Returns the ids of a column that was added. */

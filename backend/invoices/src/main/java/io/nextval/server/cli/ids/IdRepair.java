@@ -2,32 +2,42 @@ package io.nextval.server.cli.ids;
 
 import io.nextval.server.cli.backup.live.Definitions;
 import io.nextval.server.cli.backup.live.LiveSequence;
+import io.nextval.sql.Parser;
+import io.nextval.sql.error.SqlException;
 import io.nextval.sql.model.QualifiedName;
 import io.nextval.sql.model.SequenceDefinition;
 import io.nextval.sql.statement.AdvanceCounters;
+import io.nextval.sql.statement.CreateSchema;
+import io.nextval.sql.statement.CreateSequence;
 import io.nextval.wire.optimizers.IdOptimizer;
-import io.nextval.wire.optimizers.OptimizerList;
 
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Moves the sequences of a running cluster past their stored ids. It only calls {@code advance}, so
- * it is safe beside clients that draw, and safe to repeat. One thread.
+ * Moves the sequences of a running cluster past their stored ids and their ranges. It only calls
+ * {@code advance} on an existing sequence, so it is safe beside clients that draw, and safe to
+ * repeat. One thread.
  */
 public final class IdRepair {
     private final Connection cluster;
     private final IdColumns ids;
 
-    private record Move(QualifiedName name, boolean isNeeded, IdEvidence to) {}
+    /**
+     * @param creation null if the sequence exists
+     */
+    private record Move(
+            QualifiedName name, boolean isNeeded, IdEvidence to, @Nullable String creation) {}
 
     public IdRepair(Connection cluster, IdColumns ids) {
         this.cluster = cluster;
@@ -38,19 +48,22 @@ public final class IdRepair {
     public void run(boolean dryRun, Consumer<String> report) throws SQLException, IOException {
         List<Move> moves = new ArrayList<>();
         for (QualifiedName name : ids.sequences()) {
-            moves.add(plan(name));
+            Optional.ofNullable(plan(name)).ifPresent(moves::add);
         }
         for (Move move : moves) {
             String name = move.name().toSql();
-            if (move.isNeeded() && !dryRun) {
-                advance(move);
+            if (!dryRun) {
+                apply(move);
             }
             report.accept(
                     move.isNeeded()
                             ? "%s %s past its stored ids, and continues after %s."
                                     .formatted(
                                             name,
-                                            dryRun ? "would be moved" : "was moved",
+                                            (dryRun ? "would be " : "was ")
+                                                    + (move.creation() == null
+                                                            ? "moved"
+                                                            : "created"),
                                             move.to().lastValue())
                             : name + " is already past its stored ids.");
             move.to().columns().forEach(column -> report.accept("  " + column));
@@ -63,12 +76,22 @@ public final class IdRepair {
 
     /** Whether a sequence of the cluster could repeat a stored id. */
     public boolean mayRepeatStoredId(QualifiedName name) throws SQLException, IOException {
-        return plan(name).isNeeded();
+        Move move = plan(name);
+        return move == null || move.isNeeded();
     }
 
-    private Move plan(QualifiedName name) throws SQLException, IOException {
+    /**
+     * Returns null for a sequence that only a pattern selects, and that the cluster need not have.
+     */
+    private @Nullable Move plan(QualifiedName name) throws SQLException, IOException {
         SequenceDefinition definition = Definitions.of(cluster, name);
         if (definition == null) {
+            String creation = ids.creation(name);
+            if (creation != null) {
+                return planCreation(name, creation);
+            } else if (!ids.isNamed(name)) {
+                return null;
+            }
             throw ids.line(name)
                     .refusal(
                             "the cluster has no sequence "
@@ -77,9 +100,11 @@ public final class IdRepair {
         }
         ids.requirePlain(name, definition);
         LiveSequence live = new LiveSequence(cluster, name, definition);
-        List<IdOptimizer> recorded = OptimizerList.of(ClusterMark.comment(cluster, name)).optimizers();
+        String comment = ClusterMark.comment(cluster, name);
+        List<IdOptimizer> recorded = ids.optimizers(name, comment);
         IdColumns.Reading found =
-                ids.read(name, new IdRule(definition, recorded, definition.start(), false));
+                ids.read(
+                        name, comment, new IdRule(definition, recorded, definition.start(), false));
         // Clients may be drawing, so only a position that is read after the ids can be behind them.
         AdvanceCounters.Position now = live.ownPosition();
         IdRule rule = new IdRule(definition, recorded, now.value(), now.called());
@@ -93,7 +118,37 @@ public final class IdRepair {
                                             String.join("; ", found.report())));
         }
         IdEvidence to = rule.after(found.stored(), found.report());
-        return new Move(name, rule.mayRepeat(found.stored()), to);
+        return new Move(name, rule.mayRepeat(found.stored()), to, null);
+    }
+
+    /** The sequence starts beyond its ranges, because a client may draw from it at once. */
+    private Move planCreation(QualifiedName name, String creation) throws IOException {
+        SequenceDefinition definition;
+        try {
+            definition = ((CreateSequence) Parser.parse(creation)).options().resolve();
+        } catch (SqlException e) {
+            throw ids.line(name).refusal(String.valueOf(e.getMessage()));
+        }
+        IdEvidence to = ids.evidence(name, definition, null, definition.start(), false);
+        return new Move(
+                name, true, to, creation + " START " + (to.lastValue() + definition.increment()));
+    }
+
+    private void apply(Move move) throws SQLException {
+        if (move.creation() != null) {
+            try (Statement statement = cluster.createStatement()) {
+                statement.execute(
+                        new CreateSchema(Objects.requireNonNull(move.name().schema()), true)
+                                .toSql());
+                statement.execute(move.creation());
+            }
+        }
+        if (move.isNeeded()) {
+            advance(move);
+        }
+        if (ids.hasRanges(move.name()) && !ClusterMark.isSet(cluster, move.name())) {
+            ClusterMark.set(cluster, move.name());
+        }
     }
 
     private void advance(Move move) throws SQLException {

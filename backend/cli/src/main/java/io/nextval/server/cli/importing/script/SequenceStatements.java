@@ -1,5 +1,6 @@
 package io.nextval.server.cli.importing.script;
 
+import io.nextval.server.cli.ids.RangeRecord;
 import io.nextval.server.cli.importing.script.lexer.Dialect;
 import io.nextval.server.cli.importing.script.lexer.Tokens;
 import io.nextval.server.cli.importing.script.lexer.Unknown;
@@ -78,6 +79,24 @@ final class SequenceStatements {
             counter.fail(earlier);
         }
         options(counter);
+    }
+
+    /** After COMMENT. A cluster that continued in a database's range would repeat its ids. */
+    void comment() throws IOException {
+        if (!tokens.accept("ON") || !tokens.accept("SEQUENCE")) {
+            return;
+        }
+        Counter counter = contents.find(contents.counters(), tokens.name());
+        if (counter != null
+                && tokens.accept("IS")
+                && tokens.next()
+                && RangeRecord.of(tokens.text()) != null) {
+            counter.fail(
+                    new Unknown(
+                            tokens.line(),
+                            "it holds a range from a Nextval cluster",
+                            "leave it out with --exclude, and run nextval reconcile with the id file of nextval ranges"));
+        }
     }
 
     /** After ALTER SEQUENCE. */

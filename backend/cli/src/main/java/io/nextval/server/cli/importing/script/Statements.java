@@ -25,7 +25,6 @@ final class Statements {
                     "REVOKE",
                     "DENY",
                     "REASSIGN",
-                    "COMMENT",
                     "SECURITY",
                     "LOCK",
                     "UNLOCK",
@@ -188,6 +187,7 @@ final class Statements {
             case "CREATE" -> define(true);
             case "ALTER" -> define(false);
             case "DROP" -> drop();
+            case "COMMENT" -> sequences.comment();
             case "RENAME" -> changes.rename();
             case "INSERT", "REPLACE" -> data.insert();
             case "UPDATE" -> data.update();

@@ -1,7 +1,7 @@
 package io.nextval.server.cli.importing.source;
 
 /** A sequence or auto-increment column of the source, or a failure to read one. */
-public sealed interface Finding permits SourceSequence, Unreadable {
+public sealed interface Finding permits SourceSequence, RangedSequence, Unreadable {
     /** How the description of a column begins. */
     String COLUMN = "column ";
 

@@ -1,7 +1,8 @@
 package io.nextval.server.cli.importing.source;
 
-import io.nextval.server.cli.ids.LocalCatalog;
 import io.nextval.server.cli.ids.ColumnRange;
+import io.nextval.server.cli.ids.LocalCatalog;
+import io.nextval.server.cli.ids.RangeRecord;
 
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,7 @@ final class PostgresCatalog implements SourceCatalog {
             SELECT s.seqrelid AS id, c.relname AS name, format_type(s.seqtypid, NULL) AS type,
                    s.seqincrement AS increment, s.seqmin AS minimum, s.seqmax AS maximum,
                    s.seqcycle AS cycle, s.seqstart AS start,
+                   obj_description(c.oid, 'pg_class') AS comment,
                    has_schema_privilege(n.oid, 'USAGE')
                        AND has_sequence_privilege(c.oid, 'SELECT') AS readable
             FROM pg_catalog.pg_sequence s
@@ -48,7 +50,8 @@ final class PostgresCatalog implements SourceCatalog {
             JOIN pg_catalog.pg_type y ON y.oid = a.atttypid
             WHERE x.sequence = ?::oid AND y.typcategory = 'N'
             ORDER BY 1, 2, 3\
-            """.formatted(LocalCatalog.FILLED_COLUMNS);
+            """
+                            .formatted(LocalCatalog.FILLED_COLUMNS);
 
     /** The primary key that an ORM fills from a sequence with the name of its table. */
     private static final String NAMESAKE_KEY =
@@ -85,7 +88,9 @@ final class PostgresCatalog implements SourceCatalog {
     private static Finding sequence(
             SourceReader reader, String schema, String source, Definition definition)
             throws SQLException {
-        if (!definition.readable) {
+        if (definition.range != null) {
+            return new RangedSequence(source, definition.name, definition.range);
+        } else if (!definition.readable) {
             return new Unreadable(
                     source,
                     definition.name,
@@ -154,7 +159,8 @@ final class PostgresCatalog implements SourceCatalog {
             BigInteger maximum,
             boolean cycle,
             BigInteger start,
-            boolean readable) {
+            boolean readable,
+            @Nullable RangeRecord range) {
         static Definition of(ResultSet row) throws SQLException {
             return new Definition(
                     row.getString("id"),
@@ -165,7 +171,8 @@ final class PostgresCatalog implements SourceCatalog {
                     SourceReader.integer(row, "maximum"),
                     row.getBoolean("cycle"),
                     SourceReader.integer(row, "start"),
-                    row.getBoolean("readable"));
+                    row.getBoolean("readable"),
+                    RangeRecord.of(row.getString("comment")));
         }
 
         SourceSequence at(String source, ResultSet row) throws SQLException {

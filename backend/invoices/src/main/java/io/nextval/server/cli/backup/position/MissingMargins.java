@@ -31,6 +31,13 @@ public final class MissingMargins {
     /** Those that {@link MarginRule#NUMBERS} may not cover, so that each needs its own option. */
     private final List<Missing> named = new ArrayList<>();
 
+    private final List<QualifiedName> withRanges = new ArrayList<>();
+
+    /** Notes a sequence with ranges. They grow, so no margin can be suggested. */
+    public void addRanged(QualifiedName name) {
+        withRanges.add(name);
+    }
+
     /**
      * Notes a sequence, unless its margin is proven, chosen, or a default of ids that fits.
      *
@@ -96,7 +103,7 @@ public final class MissingMargins {
     }
 
     public boolean isEmpty() {
-        return numbers.isEmpty() && named.isEmpty();
+        return numbers.isEmpty() && named.isEmpty() && withRanges.isEmpty();
     }
 
     /** Returns the refusal of a command other than a restore, which cannot take these options. */
@@ -106,6 +113,19 @@ public final class MissingMargins {
 
     private String refusal(boolean lostRows) {
         List<String> lines = new ArrayList<>();
+        if (!withRanges.isEmpty()) {
+            lines.add(
+                    "databases hold ranges of these sequences, and it is unknown where the newest ones end. Add --id-file with the file of nextval ranges, which must list every database. If no database records a range any longer, add the following options instead, each with more values than all ranges that were given since the last known position.");
+            withRanges.forEach(name -> lines.add(line(name.toSql(), "N", "it has ranges")));
+            lines.add("See docs/incidents/restore.md#ranges");
+        }
+        if (!numbers.isEmpty() || !named.isEmpty()) {
+            addSuggestions(lines, lostRows);
+        }
+        return String.join("\n", lines);
+    }
+
+    private void addSuggestions(List<String> lines, boolean lostRows) {
         lines.add(
                 "it is unknown how many numbers these sequences have issued beyond their last known one. "
                         + (lostRows
@@ -120,7 +140,7 @@ public final class MissingMargins {
             lines.add(
                     line(
                             "*",
-                            common,
+                            String.valueOf(common),
                             String.format(
                                     Locale.ROOT,
                                     "for %,d sequences with accounts, keys, series, periods or a format, such as %s",
@@ -131,14 +151,13 @@ public final class MissingMargins {
         }
         named.forEach(each -> lines.add(line(each)));
         lines.add("See docs/reference/disasters.md#the-margin");
-        return String.join("\n", lines);
     }
 
     private static String line(Missing missing) {
-        return line(missing.name().toSql(), missing.suggestion(), missing.cause());
+        return line(missing.name().toSql(), String.valueOf(missing.suggestion()), missing.cause());
     }
 
-    private static String line(String name, long values, String cause) {
+    private static String line(String name, String values, String cause) {
         String value = name + "=" + values;
         String word = name.matches("[\\w.]+") ? value : "'" + value.replace("'", "'\\''") + "'";
         return PlainText.oneLine("  --margin " + word + "    # " + cause);

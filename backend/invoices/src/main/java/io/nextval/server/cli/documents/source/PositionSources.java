@@ -7,6 +7,7 @@ import io.nextval.server.cli.ids.IdColumns;
 import io.nextval.server.config.StartupException;
 import io.nextval.sql.model.QualifiedName;
 import io.nextval.sql.model.SequenceDefinition;
+import io.nextval.wire.optimizers.RangeMark;
 
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,21 @@ public record PositionSources(
     /** The id columns, if they include those of this sequence. */
     public @Nullable IdColumns idsOf(QualifiedName name) {
         return ids != null && ids.has(name) ? ids : null;
+    }
+
+    /** Whether a database of the id files has the record of a range of this sequence. */
+    public boolean showRanges(QualifiedName name) {
+        return ids != null && ids.hasRanges(name);
+    }
+
+    /**
+     * Whether a sequence has ranges whose ends nothing covers. A margin for many sequences does
+     * not, and neither does an id file without the record of any of its ranges.
+     */
+    public boolean lackRanges(QualifiedName name, @Nullable String comment) {
+        return RangeMark.isIn(comment)
+                && !showRanges(name)
+                && !margins.chosenFor().containsKey(name);
     }
 
     /** Returns the margin of a sequence whose documents are given. */
@@ -91,7 +107,7 @@ public record PositionSources(
                         StartupException.EXIT_USAGE,
                         "sequence "
                                 + name.toSql()
-                                + " has both documents and id columns; give only one of them");
+                                + " has both documents and id columns; give only one of them, and exclude it from a pattern of the id file");
             }
         }
     }
