@@ -84,6 +84,13 @@ public final class GlobalStart {
             for (String name : sequences) {
                 (cluster.find(name) == null ? local : global).add(name);
             }
+            if (!local.isEmpty()) {
+                Set<String> ranged = cluster.namesWithRanges();
+                if (!connection.getAutoCommit()) {
+                    connection.rollback();
+                }
+                local.removeIf(name -> ranged.contains(name.replace("\"", "")));
+            }
             if (!global.isEmpty()) {
                 LOGGER.info(
                         oneLine(

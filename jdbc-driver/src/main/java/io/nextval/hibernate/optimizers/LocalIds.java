@@ -27,6 +27,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -34,8 +35,9 @@ import java.util.logging.Logger;
 /**
  * Finds the entities whose ids a wrapping URL cannot make global, because they come from no
  * sequence of Hibernate's. The start fails if the URL lists the sequence behind such an id, and the
- * cluster has it too: both would then issue the same ids. Other entities cause a warning. Hibernate
- * calls this class once, at the end of its start.
+ * cluster has it too: both would then issue the same ids. Other entities cause a warning. Neither
+ * applies if the database's sequence has a range. Hibernate calls this class once, at the end of
+ * its start.
  */
 public final class LocalIds implements SessionFactoryObserver {
     private static final long serialVersionUID = 1L;
@@ -107,11 +109,21 @@ public final class LocalIds implements SessionFactoryObserver {
         if (!isWrapped) {
             return repeating;
         }
-        LOGGER.warning(
-                oneLine(
-                        "these entities take their ids from a table or have the strategy IDENTITY, so other databases can get the same ids: %s. Unless that is intended, use a global sequence or @NextvalSequence"
-                                .formatted(String.join(", ", generators.keySet()))));
         GlobalSequences global = database.unwrap(GlobalSequences.class);
+        Set<String> ranged = global.namesWithRanges();
+        List<String> local = new ArrayList<>();
+        for (Map.Entry<String, Object> each : generators.entrySet()) {
+            if (!(each.getValue() instanceof IdentityGenerator
+                    && ranged.contains(idColumn(each.getKey(), database, factory)))) {
+                local.add(each.getKey());
+            }
+        }
+        if (!local.isEmpty()) {
+            LOGGER.warning(
+                    oneLine(
+                            "these entities take their ids from a table or have the strategy IDENTITY, so other databases can get the same ids: %s. Unless that is intended, use a global sequence or @NextvalSequence"
+                                    .formatted(String.join(", ", local))));
+        }
         Map<String, GlobalName> filled = global.columnsFilledLocally();
         for (Map.Entry<String, Object> each : generators.entrySet()) {
             GlobalName sequence =

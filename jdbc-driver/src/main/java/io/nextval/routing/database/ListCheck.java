@@ -157,6 +157,19 @@ public final class ListCheck {
         return readsCatalog() ? LocalDraws.find(database, router, timeoutSeconds()) : List.of();
     }
 
+    /** Returns the sequences and columns that have ranges, and keeps the transaction. */
+    public Set<String> namesWithRanges() {
+        try {
+            if (router.vendor() == Vendor.POSTGRESQL && readsCatalog()) {
+                return requireNonNull(
+                        Savepoints.around(database, () -> LocalRanges.names(database)));
+            }
+        } catch (SQLException | RuntimeException e) {
+            LOG.log(Level.FINE, "cannot read the ranges of the database", e);
+        }
+        return Set.of();
+    }
+
     /** H2 would keep a timeout for all later statements of the connection. */
     private int timeoutSeconds() {
         return router.vendor() == Vendor.H2 ? 0 : TIMEOUT_SECONDS;

@@ -13,7 +13,8 @@ import java.util.List;
 
 /**
  * Finds the columns whose default or identity draws from a local sequence with a listed name. The
- * database fills them without the driver, so they get numbers that the cluster also issues.
+ * database fills them without the driver, so they get numbers that the cluster also issues, unless
+ * that sequence has a {@linkplain LocalRanges range}.
  */
 public final class LocalDraws {
     private static final int ROWS_MAX = 10_000;
@@ -24,9 +25,9 @@ public final class LocalDraws {
      * default that names its sequence as text has no dependency. Only such a default is decompiled,
      * because that waits for locks on its table; 1574 is the fixed OID of {@code nextval}. A
      * sequence that has reached its cap fills no column. The query reads the position of capped
-     * sequences only, because that takes a lock.
+     * sequences only, because that takes a lock, which would also delay the move of a range.
      */
-    private static final String POSTGRESQL =
+    static final String POSTGRESQL =
             """
             WITH defaults (tab, col, seq) AS (
               SELECT f.adrelid, f.adnum, d.refobjid FROM pg_catalog.pg_attrdef f
@@ -47,12 +48,14 @@ public final class LocalDraws {
                  AND (adrelid, adnum) NOT IN (SELECT tab, col FROM defaults))
             SELECT tn.nspname, t.relname, a.attname, sn.nspname, s.relname,
                    (SELECT CASE WHEN NOT seqcycle AND seqmax NOT IN (32767, 2147483647, 9223372036854775807)
+                                 AND strpos(coalesce(note, ''), '[nextval range: ') = 0
                                  AND pg_catalog.has_sequence_privilege(seqrelid, 'SELECT, USAGE')
                                 THEN pg_catalog.pg_sequence_last_value(seqrelid)
                                      = CASE WHEN seqincrement > 0 THEN seqmax ELSE seqmin END END
-                      FROM pg_catalog.pg_sequence WHERE seqrelid = s.oid) AS exhausted
+                      FROM pg_catalog.pg_sequence WHERE seqrelid = s.oid) AS exhausted, note
               FROM uses u
               JOIN pg_catalog.pg_class s ON s.oid = u.seq AND s.relkind = 'S'
+             CROSS JOIN pg_catalog.obj_description(s.oid, 'pg_class') note
               JOIN pg_catalog.pg_namespace sn ON sn.oid = s.relnamespace
               JOIN pg_catalog.pg_class t ON t.oid = u.tab AND t.relpersistence <> 't'
                AND t.relkind IN ('r', 'p', 'v', 'f')
@@ -124,7 +127,9 @@ public final class LocalDraws {
                 while (rows.next()) {
                     GlobalName sequence =
                             router.listed().find(rows.getString(4), rows.getString(5));
-                    if (sequence != null && !rows.getBoolean("exhausted")) {
+                    if (sequence != null
+                            && !rows.getBoolean("exhausted")
+                            && !LocalRanges.isOf(rows.getString("note"), sequence)) {
                         found.add(new Column(column(rows), sequence));
                     }
                 }
@@ -154,7 +159,7 @@ public final class LocalDraws {
         return found;
     }
 
-    private static String column(ResultSet row) throws SQLException {
+    static String column(ResultSet row) throws SQLException {
         return row.getString(1) + '.' + row.getString(2) + '.' + row.getString(3);
     }
 }

@@ -108,6 +108,11 @@ public final class ConnectionHandler extends Handler implements GlobalSequences 
     }
 
     @Override
+    public Set<String> namesWithRanges() {
+        return check.namesWithRanges();
+    }
+
+    @Override
     public @Nullable String outage() {
         return cluster.outage();
     }
@@ -129,7 +134,7 @@ public final class ConnectionHandler extends Handler implements GlobalSequences 
             return new Route.Refused(
                     "behind another wrapper, an entry of nextval.sequences with a database's name matches only statements that name the database too, so this one would draw from the database's own sequence; name the database in the statement, or list the sequence without its database and set nextval.schema");
         }
-        usage.inspect(sql, chosen);
+        usage.inspect(sql, chosen, this::namesWithRanges);
         return chosen instanceof Route.WithNumbers numbered ? inOrder(numbered) : chosen;
     }
 

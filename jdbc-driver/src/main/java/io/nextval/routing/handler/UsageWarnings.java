@@ -9,7 +9,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import java.util.logging.Logger;
+import java.util.regex.Pattern;
 
 /**
  * Warns once for a URL that EclipseLink takes ids from the database. Each connection has an
@@ -41,12 +43,13 @@ final class UsageWarnings {
     }
 
     /** Inspects a statement that the current thread has passed to the connection. */
-    void inspect(String sql, Route route) {
+    void inspect(String sql, Route route, Supplier<Set<String>> ranged) {
         if (!logged.get()
                 && mayMakeLocalIds(sql, route)
                 && traced.size() < TEXTS_MAX
                 && traced.add(sql.hashCode())
                 && isOfEclipseLink()
+                && !usesRange(sql, route, ranged.get())
                 && !logged.getAndSet(true)) {
             LOG.warning(
                     "EclipseLink takes ids from the database with \"%s\", so other databases can get the same ids. Unless that is intended, use the strategy SEQUENCE with a global sequence"
@@ -60,6 +63,15 @@ final class UsageWarnings {
             return local.draws() || (sql.startsWith("UPDATE ") && sql.contains(" + ? WHERE "));
         }
         return route instanceof Route.LastDrawn;
+    }
+
+    /** The read of an identity does not name its sequence, so any range counts for it. */
+    private static boolean usesRange(String sql, Route route, Set<String> ranged) {
+        return route instanceof Route.LastDrawn
+                ? !ranged.isEmpty()
+                : Pattern.compile("'")
+                        .splitAsStream(sql.replace("\"", ""))
+                        .anyMatch(ranged::contains);
     }
 
     private static boolean isOfEclipseLink() {

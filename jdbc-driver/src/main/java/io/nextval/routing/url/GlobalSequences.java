@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Map;
+import java.util.Set;
 
 /** The cluster's side of a wrapping connection, which integrations reach with {@code unwrap}. */
 public interface GlobalSequences {
@@ -16,6 +17,13 @@ public interface GlobalSequences {
      * schema.table.column}. The caller must end the transaction.
      */
     Map<String, GlobalName> columnsFilledLocally() throws SQLException;
+
+    /**
+     * Returns the database's sequences that hold a range from a cluster, with and without a schema
+     * that is on the search path, and their columns as {@code schema.table.column}. The names have
+     * no quotes, and the set ignores case. The caller must end the transaction.
+     */
+    Set<String> namesWithRanges();
 
     /** Returns the reason for the cluster's outage; null if it has none. Takes seconds at most. */
     @Nullable String outage();

@@ -39,7 +39,7 @@ import java.util.logging.Logger;
 @Timeout(120)
 final class LocalIdsIT {
     private static final String CLUSTER = "mem:LocalIdsIT";
-    private static final int ROWS = 120;
+    static final int ROWS = 120;
     private static final List<Logger> LOGGERS =
             List.of(
                     Logger.getLogger("io.nextval.hibernate"),
@@ -202,7 +202,7 @@ final class LocalIdsIT {
         }
     }
 
-    private static void store(EntityManagerFactory factory, Class<?> entity) throws Exception {
+    static void store(EntityManagerFactory factory, Class<?> entity) throws Exception {
         try (EntityManager manager = factory.createEntityManager()) {
             manager.getTransaction().begin();
             for (int i = 0; i < ROWS; i++) {
