@@ -13,9 +13,8 @@ sql() { psql -XAtq -v ON_ERROR_STOP=1 "$@"; }
 PGPASSWORD=$password sql -h "$hosts" -p "$ports" -U "$user" -c "CREATE SEQUENCE order_ids" nextval
 for shard in "$@"; do
     sql -v hosts="$hosts" -v ports="$ports" -v user="$user" -v password="$password" \
-        -f "$(dirname "$0")/id_reserve.sql" "$shard"
-    sql -c "CREATE TABLE orders (id bigint PRIMARY KEY, item text)" \
-        -c "CALL id_reserve.take_over('orders', 'id', 'order_ids')" "$shard"
+        -f "$(dirname "$0")/global_nextval.sql" "$shard"
+    sql -c "CREATE TABLE orders (id bigint PRIMARY KEY DEFAULT global_nextval('order_ids'), item text)" "$shard"
 done
 
 for item in tea milk; do

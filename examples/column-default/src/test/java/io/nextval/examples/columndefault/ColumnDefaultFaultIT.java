@@ -5,11 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.nextval.examples.harness.Readme;
-import io.nextval.examples.harness.Run;
 import io.nextval.testkit.Clusters;
 import io.nextval.testkit.FreePorts;
 import io.nextval.testkit.NodeProcess;
-import io.nextval.testkit.SourceTree;
 import io.nextval.testkit.TestCluster;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 
@@ -36,19 +34,9 @@ import java.util.stream.Stream;
 @Timeout(300)
 final class ColumnDefaultFaultIT {
     private static final int ROWS = 150;
-    private static final long FIRST_ID = 5000;
 
-    /** Replaces the README's reserve by {@code global_nextval}. */
-    private static final String STRICT_ORDER =
-            """
-            set -e
-            psql -X -h $HOSTS -p $PORTS -U nextval -c 'CREATE SEQUENCE strict_ids START %d' nextval
-            for shard in $SHARD1 $SHARD2; do
-                psql -X -v ON_ERROR_STOP=1 -v hosts=$HOSTS -v ports=$PORTS -v user=nextval -v password= \\
-                    -f examples/column-default/global_nextval.sql \\
-                    -c "ALTER TABLE orders ALTER id SET DEFAULT global_nextval('strict_ids')" $shard
-            done"""
-                    .formatted(FIRST_ID);
+    /** The README's script has drawn the ids before it. */
+    private static final long FIRST_ID = 5;
 
     @RegisterExtension final Clusters clusters = new Clusters();
 
@@ -78,8 +66,6 @@ final class ColumnDefaultFaultIT {
                             uri(second));
             Readme readme = Readme.ofThisModule();
             readme.assertShows(readme.run(variables));
-            Run strict = Run.of(STRICT_ORDER, SourceTree.ROOT, variables);
-            assertThat(strict.exitCode()).as(strict.errors()).isZero();
             NodeProcess connected = cluster.nodes().get(0);
 
             Queue<Long> ids = new ConcurrentLinkedQueue<>();
