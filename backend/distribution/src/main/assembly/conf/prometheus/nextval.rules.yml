@@ -1,6 +1,6 @@
 # Alerts for Nextval clusters. Copy this file to the Prometheus server and list it under
-# rule_files. Each cluster is one job, with "nextval" in its name. The job "nextval-number"
-# is for the copies of `nextval number`.
+# rule_files. Each cluster is one job, with "nextval" in its name. The jobs "nextval-number"
+# and "nextval-ranges" are for the copies of `nextval number` and `nextval ranges --watch`.
 #
 # severity: critical = numbers are unavailable, or soon will be; warning = investigate today.
 # A rolling restart, an election or an idle cluster fires no alert.
@@ -8,7 +8,7 @@ groups:
   - name: nextval
     rules:
       - alert: NextvalDown
-        expr: max by (job) (up{job=~".*nextval.*", job!="nextval-number"}) == 0
+        expr: max by (job) (up{job=~".*nextval.*", job!~"nextval-(number|ranges)"}) == 0
         for: 2m
         labels:
           severity: critical
@@ -35,7 +35,7 @@ groups:
 
       # Long enough for a reboot.
       - alert: NextvalNodeDown
-        expr: up{job=~".*nextval.*", job!="nextval-number"} == 0
+        expr: up{job=~".*nextval.*", job!~"nextval-(number|ranges)"} == 0
         for: 10m
         labels:
           severity: warning
@@ -331,6 +331,69 @@ groups:
             Calls to an exhausted sequence fail. Raise the limit with `ALTER SEQUENCE … MAXVALUE …`, and
             check that the column that stores the numbers can hold larger values.
             See docs/incidents/README.md#other-symptoms.
+
+  # The ranges of `nextval ranges --watch`.
+  - name: nextval-ranges
+    rules:
+      - alert: NextvalRangesDown
+        expr: |
+          max by (job) (up{job="nextval-ranges"}) == 0
+          or time() - max by (job) (nextval_ranges_round_timestamp_seconds) > 600
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: No process of {{ $labels.job }} moves the ranges
+          description: >-
+            Inserts fail when a range ends, and no other alert can warn of that. Start
+            `nextval ranges --apply --watch`. See docs/reference/ranges.md#the-service.
+
+      - alert: NextvalRangesStuck
+        expr: max by (job) (nextval_ranges_problems) > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: The service of {{ $labels.job }} cannot read or move a range
+          description: >-
+            Its log names the cause, such as a long transaction, a database or the cluster. Inserts
+            continue until the range ends. See docs/reference/ranges.md#refusals.
+
+      # A range is moved when half of it is left.
+      - alert: NextvalRangeLow
+        expr: min by (job, database, sequence) (nextval_ranges_ids_left / nextval_ranges_ids) < 0.25
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: >-
+            {{ $labels.sequence }} in {{ $labels.database }} has {{ $value | humanizePercentage }}
+            of its range left
+          description: >-
+            Inserts fail at the end of the range. Remove the cause that the service's log names.
+            See docs/reference/ranges.md#refusals.
+
+      - alert: NextvalRangedIdsEnd
+        expr: max by (job, sequence) (nextval_ranges_used_ratio) > 0.8
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: The ranges of {{ $labels.sequence }} have taken {{ $value | humanizePercentage }} of its ids
+          description: >-
+            Widen the columns, their foreign keys and the sequences to bigint in all databases.
+            See docs/reference/ranges.md#sizes.
+
+      # The rule remembers the report, because a restarted service does not repeat it.
+      - alert: NextvalRangedIdsRepeated
+        expr: time() - max by (job) (max_over_time(nextval_ranges_repair_timestamp_seconds[1d])) < 86400
+        labels:
+          severity: critical
+        annotations:
+          summary: The service of {{ $labels.job }} has found ids that may be in two databases
+          description: >-
+            A table or a copy had traffic before it had a range. The log names the ids; compare
+            their rows. See docs/reference/ranges.md#repeated-ids.
 
   # Numbering after the commit, by `nextval number` or by the driver in an application. The driver's
   # meters add up all tables of a JVM, so they have no labels for database, table and sequence.

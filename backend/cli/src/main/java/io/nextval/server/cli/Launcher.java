@@ -85,6 +85,7 @@ public final class Launcher {
         commands.put("import", () -> new ImportCommand(streams, System.getenv()));
         commands.put("dump", () -> new DumpCommand(streams, System.getenv()));
         commands.put("restore", () -> new RestoreCommand(streams, System.getenv()));
+        commands.put(RangesCommand.NAME, () -> new RangesCommand(streams, System.getenv()));
         commands.put("attach", () -> new AttachCommand(streams, System.getenv()));
         commands.put(NumberCommand.NAME, () -> new NumberCommand(streams, System.getenv()));
         commands.put("audit", () -> new AuditCommand(streams, System.getenv()));

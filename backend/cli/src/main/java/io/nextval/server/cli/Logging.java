@@ -32,8 +32,12 @@ public final class Logging {
         boolean server = args.length > 0 && args[0].equals(ServerCommand.NAME);
         if (System.getProperty(LEVEL_PROPERTY) == null) {
             boolean verbose = Arrays.asList(args).contains(RootCommand.VERBOSE);
-            boolean number = args.length > 0 && args[0].equals(NumberCommand.NAME);
-            String quiet = server || number ? "INFO" : "ERROR";
+            boolean service =
+                    args.length > 0
+                            && (args[0].equals(NumberCommand.NAME)
+                                    || (args[0].equals(RangesCommand.NAME)
+                                            && Arrays.asList(args).contains("--watch")));
+            String quiet = server || service ? "INFO" : "ERROR";
             System.setProperty(LEVEL_PROPERTY, verbose ? "DEBUG" : quiet);
         }
         if (System.getProperty(LaunchSettings.LOG_FILE_PROPERTY) == null) {

@@ -7,7 +7,6 @@ import io.nextval.server.cli.number.LostEvents;
 import io.nextval.server.cli.number.NumberService;
 import io.nextval.server.cli.number.Release;
 import io.nextval.server.cli.number.Resources;
-import io.nextval.server.cli.number.Shutdown;
 import io.nextval.server.cli.number.Span;
 import io.nextval.server.cli.options.ColumnOptions;
 import io.nextval.server.cli.options.ConnectionOptions;
@@ -15,6 +14,7 @@ import io.nextval.server.cli.options.DatabaseLoginOptions;
 import io.nextval.server.cli.options.DatabaseOptions;
 import io.nextval.server.cli.options.PasswordOptions;
 import io.nextval.server.cli.options.TableOptions;
+import io.nextval.server.cli.service.Shutdown;
 import io.nextval.server.cli.tables.InvoiceTable;
 import io.nextval.server.cli.terminal.Streams;
 import io.nextval.server.config.HostPort;
@@ -244,7 +244,7 @@ final class NumberCommand implements Callable<Integer> {
         }
     }
 
-    private static Duration seconds(double value, String option) {
+    static Duration seconds(double value, String option) {
         if (!(value >= SECONDS_MIN && value <= SECONDS_MAX)) {
             throw DatabaseOptions.usage(
                     "bad value " + value + " for " + option + "; allowed: 0.01 to 86400 seconds");
@@ -263,7 +263,7 @@ final class NumberCommand implements Callable<Integer> {
         return span;
     }
 
-    private static HostPort address(String text) {
+    static HostPort address(String text) {
         try {
             return HostPort.parse(text);
         } catch (IllegalArgumentException e) {

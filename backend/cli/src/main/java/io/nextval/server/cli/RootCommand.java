@@ -38,7 +38,7 @@ final class RootCommand implements Runnable {
             List.of(
                     new Task("Try Nextval and run SQL", List.of("demo", "sql")),
                     new Task("Number invoices", List.of("attach", "number", "audit")),
-                    new Task("Take over existing sequences", List.of("import")),
+                    new Task("Take over existing sequences", List.of("ranges", "import")),
                     new Task("Run a cluster", List.of("server", "status", "bench", "prepare")),
                     new Task(
                             "Back up and restore",

@@ -19,8 +19,8 @@ public final class IdFileOption {
             names = "--id-file",
             paramLabel = "FILE",
             description =
-                    "File that names the columns with the ids of sequences, which then continue beyond"
-                            + " those ids; see docs/reference/id-file.md. Can be repeated.")
+                    "File that names the databases and columns with the ids of sequences;"
+                            + " see docs/reference/id-file.md. Can be repeated.")
     private List<Path> files = new ArrayList<>();
 
     public boolean isGiven() {

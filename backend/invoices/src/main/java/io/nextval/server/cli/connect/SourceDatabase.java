@@ -47,6 +47,17 @@ public record SourceDatabase(
     }
 
     public Connection connect() throws IOException {
+        return connect(new Properties());
+    }
+
+    /** Connects to PostgreSQL, and gives up if the server does not complete the login in time. */
+    public Connection connect(int timeoutSeconds) throws IOException {
+        Properties properties = new Properties();
+        properties.setProperty("socketTimeout", Integer.toString(timeoutSeconds));
+        return connect(properties);
+    }
+
+    private Connection connect(Properties properties) throws IOException {
         if (!url.startsWith("jdbc:") || WRAPPING.matcher(url).matches()) {
             throw new StartupException(
                     StartupException.EXIT_USAGE,
@@ -55,7 +66,6 @@ public record SourceDatabase(
                             + "' for the source; it must be a JDBC URL such as"
                             + " jdbc:postgresql://HOST/DATABASE, or a file");
         }
-        Properties properties = new Properties();
         if (user != null) {
             properties.setProperty("user", user);
         }

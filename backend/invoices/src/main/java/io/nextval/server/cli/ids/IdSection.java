@@ -54,6 +54,11 @@ public final class IdSection {
         return patterns == null ? null : patterns.line();
     }
 
+    /** Whether a pattern selects the sequence. */
+    public boolean selects(LocalSequence sequence) {
+        return patterns != null && patterns.select(sequence);
+    }
+
     /**
      * Finds the sequences of a PostgreSQL database that this section stands for. It only reads the
      * catalog, within the connection's transaction if there is one.
@@ -81,7 +86,7 @@ public final class IdSection {
                             names.add(name);
                         }
                     });
-            if (names.isEmpty() && patterns != null && patterns.select(sequence)) {
+            if (names.isEmpty() && selects(sequence)) {
                 names.add(sequence.name());
             }
             if (names.size() == 1) {

@@ -3,6 +3,7 @@ package io.nextval.server.cli.number;
 import io.nextval.numbering.DocumentTable;
 import io.nextval.numbering.Log;
 import io.nextval.numbering.numberer.Numberer;
+import io.nextval.server.cli.service.Shutdown;
 
 import org.postgresql.Driver;
 import org.postgresql.PGConnection;

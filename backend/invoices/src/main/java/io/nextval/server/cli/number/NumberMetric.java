@@ -1,5 +1,8 @@
 package io.nextval.server.cli.number;
 
+import io.nextval.server.cli.service.MetricPage;
+
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -85,11 +88,8 @@ enum NumberMetric {
      * be unknown, so the page does not say that it is empty.
      */
     static String page(List<TableStatus> tables) {
-        StringBuilder page = new StringBuilder();
+        MetricPage page = new MetricPage();
         for (NumberMetric metric : values()) {
-            String name = metric.exposedName();
-            page.append("# HELP " + name + ' ' + metric.help + '\n');
-            page.append("# TYPE " + name + (name.endsWith("_total") ? " counter\n" : " gauge\n"));
             Map<String, Double> samples = new LinkedHashMap<>();
             for (TableStatus table : tables) {
                 double sample = metric.value.applyAsDouble(table);
@@ -97,22 +97,20 @@ enum NumberMetric {
                     samples.merge(metric.labels(table), sample, metric.merge::applyAsDouble);
                 }
             }
-            samples.forEach((labels, sample) -> page.append(name + labels + ' ' + sample + '\n'));
+            page.add(metric.exposedName(), metric.help, samples);
         }
         return page.toString();
     }
 
     private String labels(TableStatus status) {
         Stall stall = name().startsWith("STALL_") ? status.stall() : null;
-        return "{database=%s,table=%s,sequence=%s%s}"
-                .formatted(
-                        quoted(status.table().database().shown()),
-                        quoted(status.table().name()),
-                        quoted(status.table().sequenceName().readable()),
-                        stall == null ? "" : ",cause=" + quoted(stall.diagnosis().cause().label()));
-    }
-
-    private static String quoted(String text) {
-        return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n") + '"';
+        List<String> labels = new ArrayList<>();
+        labels.addAll(List.of("database", status.table().database().shown()));
+        labels.addAll(List.of("table", status.table().name()));
+        labels.addAll(List.of("sequence", status.table().sequenceName().readable()));
+        if (stall != null) {
+            labels.addAll(List.of("cause", stall.diagnosis().cause().label()));
+        }
+        return MetricPage.labels(labels.toArray(String[]::new));
     }
 }

@@ -4,6 +4,8 @@ import io.nextval.numbering.SequenceName;
 import io.nextval.numbering.numberer.Backlog.Summary;
 import io.nextval.numbering.numberer.Numberer;
 import io.nextval.numbering.workers.Workers;
+import io.nextval.server.cli.service.Shutdown;
+import io.nextval.server.cli.service.StatusPort;
 import io.nextval.server.cli.tables.InvoiceTable;
 import io.nextval.server.cli.tables.LogGuard;
 import io.nextval.server.config.HostPort;
@@ -74,7 +76,11 @@ public final class NumberService {
      * @param http the address for health and metrics; null for none
      */
     public void run(@Nullable HostPort http) throws InterruptedException {
-        try (StatusPort port = http == null ? null : new StatusPort(http, this::status);
+        try (StatusPort port =
+                        http == null
+                                ? null
+                                : new StatusPort(
+                                        http, this::problem, () -> NumberMetric.page(status()));
                 Workers workers = new Workers(resources.cluster(), resources.log())) {
             if (port != null) {
                 Resources.LOG.info("health and metrics are at http://{}", port.address());
@@ -151,6 +157,15 @@ public final class NumberService {
         CommitListener listener = new CommitListener(pool, resources.log(), shutdown);
         DaemonThreads.unstarted("listen", listener::run).start();
         return listener;
+    }
+
+    private String problem() {
+        String down =
+                status().stream()
+                        .filter(status -> !status.isUp())
+                        .map(status -> status.table().name())
+                        .collect(Collectors.joining(", "));
+        return down.isEmpty() ? "" : "cannot number " + down + " now; the log has the cause";
     }
 
     private List<TableStatus> status() {

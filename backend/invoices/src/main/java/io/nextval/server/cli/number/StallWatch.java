@@ -6,6 +6,7 @@ import io.nextval.numbering.ledger.Account;
 import io.nextval.numbering.ledger.AccountCalls;
 import io.nextval.numbering.numberer.Numberer;
 import io.nextval.server.cli.number.Stall.Diagnosis;
+import io.nextval.server.cli.service.Shutdown;
 import io.nextval.server.cli.tables.InvoiceTable;
 
 import org.jspecify.annotations.Nullable;

@@ -113,8 +113,8 @@ class AlertsFaultIT {
         all.addAll(OF_THREE_NODES);
         all.addAll(OF_CONSISTENCY);
         all.add(OF_CLOCKS);
-        // NumberingAlertsIT does the same for the second group, which needs a database.
-        String rules = Files.readString(RULES).split("- name: nextval-numbering", -1)[0];
+        // RangeServiceIT and NumberingAlertsIT do the same for the groups that need a database.
+        String rules = Files.readString(RULES).split("- name: nextval-ranges", -1)[0];
         assertThat(NAME.matcher(rules).results().map(found -> found.group(1)))
                 .allMatch(all::contains)
                 .containsAll(all);

@@ -1,11 +1,11 @@
-package io.nextval.server.cli.number;
+package io.nextval.server.cli.service;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** The request to end a {@link NumberService}, by a signal or a failure. Thread-safe. */
+/** The request to end a service, by a signal or a failure. Thread-safe. */
 public final class Shutdown {
     private final CountDownLatch begun = new CountDownLatch(1);
     private volatile @Nullable RuntimeException failure;
@@ -23,12 +23,12 @@ public final class Shutdown {
         }
     }
 
-    boolean hasBegun() {
+    public boolean hasBegun() {
         return begun.getCount() == 0;
     }
 
     /** Waits for at most this time, and returns whether the calling thread must end. */
-    boolean awaitMillis(long millis) {
+    public boolean awaitMillis(long millis) {
         try {
             return begun.await(millis, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
@@ -38,7 +38,7 @@ public final class Shutdown {
     }
 
     /** Waits for the request, and throws its failure if it has one. */
-    void await() throws InterruptedException {
+    public void await() throws InterruptedException {
         begun.await();
         RuntimeException cause = failure;
         if (cause != null) {

@@ -1,4 +1,4 @@
-package io.nextval.server.cli.number;
+package io.nextval.server.cli.service;
 
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.SecurityConfig;
@@ -13,13 +13,12 @@ import io.nextval.server.security.tls.ServerTls;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /**
- * Serves the health checks and the metrics of a {@link NumberService}. It requires no login, so it
- * shows names, counts and the number of a stall, but no row or error message.
+ * Serves the health checks and the metrics of a service. It requires no login, so it shows names
+ * and counts, but no row or error message.
  */
-final class StatusPort implements AutoCloseable {
+public final class StatusPort implements AutoCloseable {
     private static final SecurityConfig WITHOUT_LOGIN =
             new SecurityConfig(
                             SecurityConfig.TRUST.auth(),
@@ -48,20 +47,22 @@ final class StatusPort implements AutoCloseable {
         }
     }
 
-    StatusPort(HostPort address, Supplier<List<TableStatus>> tables) {
+    /**
+     * @param problem why the service is not ready; empty if it is
+     * @param metrics the text of a {@link MetricPage}
+     */
+    public StatusPort(HostPort address, Supplier<String> problem, Supplier<String> metrics) {
         port =
                 new HttpPort(
                         address,
                         WITHOUT_LOGIN,
                         new Authenticator(WITHOUT_LOGIN, new NoUsers()),
                         ServerTls.OFF,
-                        () -> CompletableFuture.completedFuture(problem(tables.get())));
+                        () -> CompletableFuture.completedFuture(problem.get()));
         port.addPage(
                 "/metrics",
                 request ->
-                        HttpReply.ok(
-                                        "text/plain; version=0.0.4; charset=utf-8",
-                                        NumberMetric.page(tables.get()))
+                        HttpReply.ok("text/plain; version=0.0.4; charset=utf-8", metrics.get())
                                 .now());
         port.addPage(
                 "/",
@@ -69,16 +70,7 @@ final class StatusPort implements AutoCloseable {
                         HttpReply.text(200, "see /health/live, /health/ready and /metrics").now());
     }
 
-    private static String problem(List<TableStatus> tables) {
-        String down =
-                tables.stream()
-                        .filter(status -> !status.isUp())
-                        .map(status -> status.table().name())
-                        .collect(Collectors.joining(", "));
-        return down.isEmpty() ? "" : "cannot number " + down + " now; the log has the cause";
-    }
-
-    HostPort address() {
+    public HostPort address() {
         return port.address();
     }
 

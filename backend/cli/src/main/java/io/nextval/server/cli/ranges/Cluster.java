@@ -1,0 +1,99 @@
+package io.nextval.server.cli.ranges;
+
+import io.nextval.jdbc.connection.NextvalConnection;
+import io.nextval.rules.SqlQuotes;
+import io.nextval.server.cli.backup.live.Definitions;
+import io.nextval.server.cli.backup.live.LiveSequence;
+import io.nextval.server.cli.ids.ClusterMark;
+import io.nextval.server.cli.ranges.Reading.Issuer;
+import io.nextval.sql.model.QualifiedName;
+import io.nextval.sql.model.SequenceDefinition;
+import io.nextval.sql.statement.AdvanceCounters;
+
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Objects;
+
+/** The statements that read the cluster's sequences and draw ranges from them. One thread. */
+record Cluster(Connection connection) {
+    String id() throws SQLException {
+        return connection.unwrap(NextvalConnection.class).client().clusterId();
+    }
+
+    boolean isMarked(QualifiedName name) throws SQLException {
+        return ClusterMark.isSet(connection, name);
+    }
+
+    Issuer read(QualifiedName name, boolean isMarked) throws SQLException {
+        SequenceDefinition definition = Definitions.of(connection, name);
+        if (definition == null) {
+            return new Issuer(id(), null, 0, false);
+        } else if (definition.numbering().hasCounters()) {
+            return new Issuer(id(), definition, 0, isMarked);
+        }
+        AdvanceCounters.Position at = new LiveSequence(connection, name, definition).ownPosition();
+        return new Issuer(id(), definition, at.called() ? at.value() : at.value() - 1, isMarked);
+    }
+
+    /**
+     * Creates a sequence if it is missing, moves it above the floor, and then marks it.
+     *
+     * @param increment of a new sequence; Hibernate requires the one that it has in the database
+     */
+    void prepare(QualifiedName name, long increment, long floor) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            if (Definitions.of(connection, name) == null) {
+                String schema = SqlQuotes.identifier(Objects.requireNonNull(name.schema()));
+                try (ResultSet found = connection.getMetaData().getSchemas()) {
+                    boolean exists = false;
+                    while (found.next()) {
+                        exists |= found.getString(1).equals(name.schema());
+                    }
+                    if (!exists) { // IF NOT EXISTS alone would require the privilege to create it.
+                        statement.execute("CREATE SCHEMA IF NOT EXISTS " + schema);
+                    }
+                }
+                statement.execute(
+                        "CREATE SEQUENCE IF NOT EXISTS %s INCREMENT %s START %s"
+                                .formatted(name.toSql(), increment, Sizes.plus(floor, 1)));
+            }
+            if (read(name, false).last() < floor) {
+                statement.execute("SELECT advance(%s, %s)".formatted(literal(name), floor));
+            }
+        }
+        ClusterMark.set(connection, name);
+    }
+
+    /**
+     * Draws a range. It lies between the first and the last value of one draw, so no block that
+     * another client makes of its own values can reach into it.
+     */
+    Span draw(QualifiedName name, long size, long floor) throws SQLException {
+        SequenceDefinition definition = Definitions.of(connection, name);
+        long step = definition == null ? 1 : Math.max(1, definition.increment());
+        long count = (size - 2) / step + 2;
+        try (Statement statement = connection.createStatement()) {
+            long first;
+            try (ResultSet values =
+                    statement.executeQuery(
+                            "SELECT nextval(%s) FROM generate_series(1, %s)"
+                                    .formatted(literal(name), count))) {
+                values.next();
+                first = values.getLong(1);
+            }
+            long last =
+                    Database.one(
+                            statement, "SELECT currval(" + literal(name) + ")", r -> r.getLong(1));
+            if (first <= floor || last - first != (count - 1) * step) {
+                throw new SQLException("the cluster's sequence was altered during the draw");
+            }
+            return new Span(first, first + size - 1);
+        }
+    }
+
+    private static String literal(QualifiedName name) {
+        return SqlQuotes.literal(name.toSql());
+    }
+}

@@ -1,0 +1,318 @@
+package io.nextval.server.cli.ranges;
+
+import io.nextval.server.cli.ids.ColumnRange;
+import io.nextval.server.cli.ids.LocalColumn;
+import io.nextval.server.cli.ids.RangeRecord;
+import io.nextval.server.cli.ranges.Plan.Move;
+import io.nextval.server.cli.ranges.Plan.Reason;
+import io.nextval.server.cli.ranges.Reading.Issuer;
+import io.nextval.server.cli.ranges.Reading.Stored;
+import io.nextval.sql.model.SequenceDefinition;
+
+import org.jspecify.annotations.Nullable;
+
+import java.math.BigInteger;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/** Decides what a {@link Reading} requires. Pure. */
+final class Planner {
+    /*
+     * A new range is safe if the cluster is above every range and id of every database. If all
+     * were read, the floor ensures that. If one was not, only the cluster can know its range. It
+     * does if it has issued a range that is visible, and is behind none: before that draw it was
+     * put above all databases, and it only moves forward. Without that evidence, the cluster is
+     * left exactly as it is, because a partial floor would pass for the evidence in the next run.
+     */
+
+    private final Reading reading;
+    private final Damage damage;
+    private final long requested;
+    private final boolean isService;
+    private final List<RangeRecord> records;
+    private final ColumnRange narrowest;
+    private final long limit;
+    private final List<String> findings = new ArrayList<>();
+
+    private Planner(Reading reading, long requested, boolean isService) {
+        this.isService = isService;
+        this.reading = reading;
+        this.damage = new Damage(reading);
+        this.requested = requested;
+        this.records =
+                reading.holdings().stream().map(Holding::record).filter(Objects::nonNull).toList();
+        this.narrowest = narrowest(reading);
+        this.limit = narrowest.greatest().min(BigInteger.valueOf(Long.MAX_VALUE)).longValue();
+    }
+
+    /**
+     * Returns the plan for a reading.
+     *
+     * @param requested how many ids each database must have left; 0 for no request
+     * @param isService whether the next round follows by itself
+     */
+    static Plan plan(Reading reading, long requested, boolean isService) {
+        return new Planner(reading, requested, isService).plan();
+    }
+
+    private Plan plan() {
+        Map<Holding, Reason> due = new LinkedHashMap<>();
+        List<Holding> stripped = new ArrayList<>();
+        for (Holding holding : reading.holdings()) {
+            String refusal = refusal(holding);
+            if (refusal != null) {
+                findings.add(holding + " cannot have a range: " + refusal);
+                continue;
+            }
+            Reason reason = reason(holding);
+            if (reason == Reason.NEW_ADDRESS && isContested(holding)) {
+                findings.add(
+                        holding
+                                + " has got its range through another address within the last hour; use the same addresses in every id file, and run the command once without --watch");
+            } else if (reason != null) {
+                due.put(holding, reason);
+            }
+            if (holding.isHolder() && holding.isInside() && !holding.isConfined()) {
+                stripped.add(holding);
+            }
+        }
+        Issuer cluster = reading.cluster();
+        long top = Math.max(top(), cluster == null ? 0 : cluster.last());
+        List<Move> moves = new ArrayList<>();
+        Long floor = null;
+        if (!due.isEmpty() || (cluster != null && !records.isEmpty() && !isTrusted(cluster))) {
+            String obstacle = obstacle(cluster);
+            if (obstacle != null) {
+                findings.add("no range of " + reading.name() + " can be given: " + obstacle);
+            } else if (!records.isEmpty() || findings.isEmpty()) {
+                floor = size(due, top, moves);
+            }
+        }
+        List<Holding> announced =
+                moves.stream()
+                        .map(Move::holding)
+                        .filter(each -> each.record() == null && each.member().reserved().isEmpty())
+                        .filter(each -> !each.isPending() && !reading.isLate(each))
+                        .toList();
+        return new Plan(damage.all(), findings, announced, floor, moves, stripped, top, limit);
+    }
+
+    private @Nullable String refusal(Holding holding) {
+        Member member = holding.member();
+        String exclude = ", or leave the sequence out of the id file";
+        LocalColumn text =
+                member.columns().stream().filter(c -> !c.isInteger()).findFirst().orElse(null);
+        if (!member.sequence().mayAlter()) {
+            return "the user does not own it; connect as its owner, or as a member of that role";
+        } else if (holding.settings().cycle()) {
+            return "it has CYCLE, so it would repeat its ids; give it NO CYCLE" + exclude;
+        } else if (holding.increment() < 0) {
+            return "it descends, and ranges ascend; make it ascend" + exclude;
+        } else if (text != null) {
+            return "the column %s has the type %s; name an integer column%s"
+                    .formatted(text, text.type(), exclude);
+        } else if (limit <= Short.MAX_VALUE) {
+            return "%s ends at %s; widen it%s".formatted(narrowest.column(), limit, exclude);
+        } else if (holding.hasOwnMaxValue() && !isCapped(holding)) {
+            return "it has a MAXVALUE of its own, %s; give it NO MAXVALUE%s"
+                    .formatted(holding.settings().bounds().last(), exclude);
+        } else if (isMultiplied(holding)) {
+            return "its columns have ids up to %s, which it has not issued. If the application multiplies its values, as Hibernate's hilo does, leave it out of the id file; otherwise move it past them with setval"
+                    .formatted(greatestStored());
+        }
+        return null;
+    }
+
+    /** The column default required a MAXVALUE below the cluster's position on each sequence. */
+    private boolean isCapped(Holding holding) {
+        Issuer cluster = reading.cluster();
+        return !holding.member().reserved().isEmpty()
+                || (holding.member().site().hasReserve()
+                        && holding.record() == null
+                        && cluster != null
+                        && holding.settings().bounds().last() <= cluster.last());
+    }
+
+    /** Whether a program makes its ids from the values, and they exceed all that were issued. */
+    private boolean isMultiplied(Holding holding) {
+        Issuer cluster = reading.cluster();
+        long issued = cluster == null ? Long.MAX_VALUE : cluster.last();
+        for (Holding each : reading.holdings()) {
+            issued = Math.max(issued, each.reach(each.position()));
+        }
+        return records.isEmpty()
+                && reading.unread().isEmpty()
+                && holding.member().sequence().filled().isEmpty()
+                && holding.member().reserved().isEmpty()
+                && greatestStored() > issued;
+    }
+
+    private @Nullable Reason reason(Holding holding) {
+        RangeRecord record = holding.record();
+        Issuer cluster = reading.cluster();
+        if (!holding.member().reserved().isEmpty()) {
+            return Reason.TAKEOVER;
+        } else if (record == null) {
+            return Reason.NO_RECORD;
+        } else if (!holding.isHolder()) {
+            boolean isSame =
+                    record.databaseOid() == holding.member().site().oid()
+                            && holding.isConfined()
+                            && !damage.isStray(holding)
+                            && !damage.isShared(holding);
+            return isSame && !isHalfUsed(holding, record) ? Reason.NEW_ADDRESS : Reason.COPY;
+        } else if (!holding.isInside()) {
+            return Reason.OUTSIDE;
+        } else if (damage.isShared(holding)) {
+            return Reason.SHARED;
+        } else if (cluster != null && !hasIssued(cluster, record)) {
+            return Reason.OTHER_ISSUER;
+        } else if (record.last() > limit) {
+            return Reason.TOO_WIDE;
+        } else if (holding.left() < requested) {
+            return Reason.REQUESTED;
+        }
+        return isHalfUsed(holding, record) ? Reason.HALF_USED : null;
+    }
+
+    private static boolean isHalfUsed(Holding holding, RangeRecord record) {
+        return holding.left() <= (record.last() - record.first() + 1) / 2;
+    }
+
+    /** Two services with different addresses for a database would take a range in every round. */
+    private boolean isContested(Holding holding) {
+        RangeRecord record = holding.record();
+        return isService
+                && record != null
+                && holding.now().isBefore(record.since().plus(Duration.ofHours(1)));
+    }
+
+    private boolean hasIssued(Issuer cluster, RangeRecord record) {
+        return record.cluster().equals(cluster.clusterId())
+                && record.sequence().equals(reading.name());
+    }
+
+    /** Whether the cluster is known to be above the ranges of the databases that were not read. */
+    private boolean isTrusted(Issuer cluster) {
+        return cluster.isMarked()
+                && records.stream().anyMatch(record -> hasIssued(cluster, record))
+                && records.stream().allMatch(record -> record.last() <= cluster.last());
+    }
+
+    /** Returns why the cluster must not issue a range now; null if it may. */
+    private @Nullable String obstacle(@Nullable Issuer cluster) {
+        if (cluster == null) {
+            return "the cluster does not answer";
+        } else if (!reading.unread().isEmpty() && !isTrusted(cluster)) {
+            return "it could overlap the ids of %s, which could not be read; correct that, and run the command again"
+                    .formatted(String.join(", ", reading.unread()));
+        }
+        SequenceDefinition definition = cluster.definition();
+        if (reading.holdings().stream().anyMatch(each -> !each.member().reserved().isEmpty())
+                && (definition == null || greatestStored() > cluster.last())) {
+            return "this cluster has not issued all ids of its columns, so id_reserve.sql may draw from another one; name that cluster, or run nextval reconcile --id-file if the ids were inserted explicitly";
+        } else if (definition != null
+                && (definition.cycle()
+                        || definition.increment() < 0
+                        || definition.cache() > 1
+                        || definition.accounts()
+                        || !definition.numbering().isNone())) {
+            return "the cluster's sequence must ascend, without CYCLE, CACHE, accounts, series, periods or a format; alter it, or name another one in the id file";
+        }
+        return null;
+    }
+
+    /** Adds the moves that fit, and returns the floor; null if the cluster must be left alone. */
+    private @Nullable Long size(Map<Holding, Reason> due, long top, List<Move> moves) {
+        // Applications often keep a bigint in 32 bits, which only their own use may outgrow.
+        boolean staysSmall =
+                top < Integer.MAX_VALUE
+                        && limit > Integer.MAX_VALUE
+                        && requested == 0
+                        && due.keySet().stream().anyMatch(each -> each.record() == null);
+        long ceiling = staysSmall ? Integer.MAX_VALUE : limit;
+        long share = Sizes.share(top, ceiling, reading.holdings().size());
+        long floor = top();
+        for (Holding holding : reading.holdings()) {
+            if (!holding.isConfined() && !(holding.isHolder() && holding.isInside())) {
+                // It draws on until its own move, and must not reach a new range by then.
+                long used = Math.max(holding.reach(holding.position()), greatestStored());
+                long gap = Math.min(Math.max(Sizes.initial(limit), Sizes.least(holding)), share);
+                floor = Math.max(floor, Sizes.plus(used, gap));
+            }
+        }
+        long end = Math.max(floor, top);
+        for (Map.Entry<Holding, Reason> each : due.entrySet()) {
+            Holding holding = each.getKey();
+            long size = Math.min(Sizes.next(holding, each.getValue(), limit), share);
+            if (requested > 0) {
+                size = Math.max(size, Sizes.roundedUp(requested + Sizes.least(holding)));
+            }
+            end = Sizes.plus(end, size);
+            if (size < Sizes.least(holding) || end > ceiling) {
+                findings.add(noRoom(top, staysSmall));
+                moves.clear();
+                return null;
+            }
+            moves.add(new Move(holding, each.getValue(), size, damage.forbidden(holding)));
+        }
+        // A copy is the evidence against its original's range, so it must be the last to move.
+        moves.sort(Comparator.comparing(move -> move.reason() != Reason.SHARED));
+        return floor;
+    }
+
+    private String noRoom(long top, boolean staysSmall) {
+        return "no range of %s can be given: its ids have reached %s, and "
+                        .formatted(reading.name(), top)
+                + (staysSmall
+                        ? "the ranges would pass 2^31. If the application can hold such ids, run the command with --reserve %s=10000000"
+                                .formatted(reading.name())
+                        : "%s ends at %s; widen it".formatted(narrowest.column(), limit));
+    }
+
+    /** Returns the greatest id that a database has, has issued, or may issue from its range. */
+    private long top() {
+        long top = greatestStored();
+        for (Holding holding : reading.holdings()) {
+            Span range = holding.claim();
+            top = Math.max(top, holding.reach(holding.position()));
+            top = Math.max(top, range == null ? 0 : range.last());
+        }
+        return top;
+    }
+
+    private long greatestStored() {
+        return reading.stored().stream().mapToLong(Stored::greatest).reduce(0, Math::max);
+    }
+
+    private static ColumnRange narrowest(Reading reading) {
+        List<ColumnRange> all = new ArrayList<>();
+        for (Holding holding : reading.holdings()) {
+            Member member = holding.member();
+            Stream.concat(member.columns().stream(), member.references().stream())
+                    .forEach(column -> all.add(range(column, member.site())));
+            all.add(ColumnRange.of("the sequence " + member, member.sequence().type()));
+        }
+        reading.stored().forEach(ids -> all.add(range(ids.column(), ids.site())));
+        SequenceDefinition own = reading.cluster() == null ? null : reading.cluster().definition();
+        all.add(
+                new ColumnRange(
+                        "the cluster's sequence",
+                        BigInteger.ZERO,
+                        BigInteger.valueOf(
+                                own == null || own.increment() < 0
+                                        ? Long.MAX_VALUE
+                                        : own.maxValue())));
+        return all.stream().min(Comparator.comparing(ColumnRange::greatest)).orElseThrow();
+    }
+
+    private static ColumnRange range(LocalColumn column, Member.Site site) {
+        return ColumnRange.of("the column " + column + " in " + site.shown(), column.type());
+    }
+}

@@ -1,0 +1,64 @@
+package io.nextval.server.cli.ranges;
+
+import io.nextval.server.cli.ids.LocalColumn;
+import io.nextval.server.cli.ranges.Member.Site;
+import io.nextval.sql.model.QualifiedName;
+import io.nextval.sql.model.SequenceDefinition;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * What the cluster and the databases have said about one sequence of the cluster.
+ *
+ * @param cluster null if it does not answer
+ * @param holders the names that all databases of the id files have in records
+ * @param strays the least id that each copied or late sequence has issued itself
+ * @param unread what may hold a range or ids, and could not be read
+ */
+record Reading(
+        QualifiedName name,
+        @Nullable Issuer cluster,
+        List<Holding> holdings,
+        List<Stored> stored,
+        Set<String> holders,
+        Map<Member, Long> strays,
+        List<String> unread) {
+    /**
+     * The cluster's sequence.
+     *
+     * @param definition null if it does not exist
+     * @param last it issues only values above this one
+     * @param isMarked whether it records that it has ranges
+     */
+    record Issuer(
+            String clusterId,
+            @Nullable SequenceDefinition definition,
+            long last,
+            boolean isMarked) {}
+
+    /**
+     * The ids of a column.
+     *
+     * @param greatest 0 if it has none
+     * @param within the greatest id within each range that it has ids from
+     */
+    record Stored(Site site, LocalColumn column, long greatest, Map<Span, Long> within) {}
+
+    Reading with(List<Holding> newHoldings, Map<Member, Long> newStrays) {
+        return new Reading(name, cluster, newHoldings, stored, holders, newStrays, unread);
+    }
+
+    /** Whether a sequence without a record has appeared after the first switch. */
+    boolean isLate(Holding holding) {
+        return holding.record() == null
+                && !holding.isPending()
+                && holding.member().reserved().isEmpty()
+                && ((cluster != null && cluster.isMarked())
+                        || (holding.isNew() && holdings.size() > 1)
+                        || holdings.stream().anyMatch(other -> other.record() != null));
+    }
+}

@@ -1,0 +1,343 @@
+package io.nextval.server.cli.ranges;
+
+import io.nextval.server.cli.ids.IdSection;
+import io.nextval.server.cli.ids.RangeRecord;
+import io.nextval.server.cli.ranges.Holding.Position;
+import io.nextval.server.cli.ranges.Members.Group;
+import io.nextval.server.cli.ranges.Plan.Move;
+import io.nextval.server.cli.ranges.Plan.Reason;
+import io.nextval.sql.model.QualifiedName;
+
+import org.jspecify.annotations.Nullable;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** One visit to all sequences of the id files. One thread. */
+final class Round implements AutoCloseable {
+    private static final int READS_MAX = 5;
+    private static final int PASSES_MAX = 5;
+
+    private final List<Database> databases = new ArrayList<>();
+    private final Consumer<String> changed;
+    private final Consumer<String> damaged;
+    private final Set<String> findings = new LinkedHashSet<>();
+    private final Set<String> damage = new HashSet<>();
+    private final List<Result> results = new ArrayList<>();
+    private final Set<Member> failed = new HashSet<>();
+    private final Mode mode;
+    private final Members members;
+    private @Nullable Cluster cluster;
+    private int moves;
+
+    enum Mode {
+        INSPECT,
+        APPLY,
+        WATCH
+    }
+
+    /** The last reading of a sequence, and what remains to be done. */
+    record Result(Reading reading, Plan plan) {}
+
+    /**
+     * Reads the catalogs of the databases.
+     *
+     * @param cluster null if it does not answer
+     * @param changed told of each change at once, and {@code damaged} of ids that may be in two
+     *     databases, before their repair
+     */
+    Round(
+            Mode mode,
+            List<IdSection> sections,
+            @Nullable Connection cluster,
+            Consumer<String> changed,
+            Consumer<String> damaged) {
+        sections.forEach(section -> databases.add(new Database(databases.size(), section)));
+        this.cluster = cluster == null ? null : new Cluster(cluster);
+        this.mode = mode;
+        this.changed = changed;
+        this.damaged = damaged;
+        try {
+            this.members = new Members(databases);
+        } catch (RuntimeException e) {
+            databases.forEach(Database::close);
+            throw e;
+        }
+        findings.addAll(members.findings());
+    }
+
+    /**
+     * Reads a sequence, and if asked to, changes it until a new reading shows nothing more to do.
+     *
+     * @param requested how many ids each database must have left; 0 for no request
+     */
+    void visit(QualifiedName name, long requested) {
+        if (group(name).members().isEmpty()) {
+            checkExists(name);
+            return;
+        }
+        Set<Member> moved = new HashSet<>();
+        for (int pass = 0; ; pass++) {
+            Reading reading = read(name, moved);
+            if (reading == null) {
+                findings.add(name + " was altered during each reading; run the command again");
+                return;
+            }
+            Plan plan = Planner.plan(reading, moved.isEmpty() ? requested : 0, mode == Mode.WATCH);
+            plan.damage().forEach(this::reportDamage);
+            if (mode == Mode.INSPECT
+                    || plan.changesNothing()
+                    || pass == PASSES_MAX
+                    || !apply(name, plan, moved)) {
+                findings.addAll(plan.findings());
+                if (pass == PASSES_MAX && !plan.changesNothing()) {
+                    findings.add(name + " still needs a change; run the command again");
+                }
+                results.add(new Result(reading, plan));
+                return;
+            }
+        }
+    }
+
+    /** The file may name a sequence that programs draw from, and that no database has. */
+    private void checkExists(QualifiedName name) {
+        try {
+            if (cluster != null
+                    && group(name).unread().isEmpty()
+                    && cluster.read(name, false).definition() == null) {
+                findings.add(
+                        "neither a database nor the cluster has the sequence %s; correct the id file"
+                                .formatted(name));
+            }
+        } catch (SQLException e) {
+            clusterFailed(name, e);
+        }
+    }
+
+    /** Reads only the positions, and returns whether an earlier reading still requires nothing. */
+    boolean confirm(Reading earlier) {
+        Reader reader = new Reader(databases, earlier.name(), group(earlier.name()));
+        Reading reading = reader.refresh(earlier);
+        if (reading == null) {
+            return false;
+        }
+        Plan plan = Planner.plan(reading, 0, mode == Mode.WATCH);
+        return plan.changesNothing()
+                && plan.findings().isEmpty()
+                && plan.damage().isEmpty()
+                && results.add(new Result(reading, plan));
+    }
+
+    private Group group(QualifiedName name) {
+        return Objects.requireNonNull(members.groups().get(name));
+    }
+
+    private @Nullable Reading read(QualifiedName name, Set<Member> moved) {
+        Group group = group(name);
+        if (moved.stream().anyMatch(member -> !member.reserved().isEmpty())) {
+            // A takeover has changed the columns, and may have created a sequence.
+            group = new Members(databases).groups().getOrDefault(name, group);
+        }
+        for (int i = 0; i < READS_MAX; i++) {
+            Reader reader = new Reader(databases, name, group);
+            try {
+                Reading reading = reader.read(cluster);
+                // The move of another run can fail a query once.
+                if (reading != null && (i > 0 || reader.findings().isEmpty())) {
+                    findings.addAll(reader.findings());
+                    return reading;
+                }
+            } catch (SQLException e) {
+                clusterFailed(name, e);
+                if (cluster != null) {
+                    return readWithoutCluster(name, group);
+                }
+            }
+        }
+        return null;
+    }
+
+    private @Nullable Reading readWithoutCluster(QualifiedName name, Group group) {
+        try {
+            return new Reader(databases, name, group).read(null);
+        } catch (SQLException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /** Returns whether any step was taken or has turned out to be outdated. */
+    private boolean apply(QualifiedName name, Plan plan, Set<Member> moved) {
+        boolean hasActed = false;
+        if (!plan.announced().isEmpty()) {
+            // The cluster's mark must wait for all of them, and their comments are now different.
+            return plan.announced().stream()
+                    .allMatch(holding -> attempt(holding, Changes::announce));
+        }
+        Long floor = plan.floor();
+        if (floor != null && !prepare(name, plan, floor)) {
+            floor = null;
+        }
+        for (Move move : plan.moves()) {
+            if (floor != null) {
+                long above = floor;
+                hasActed |= attempt(move.holding(), each -> move(name, move, above, each, moved));
+            }
+        }
+        for (Holding holding : plan.stripped()) {
+            if (!moved.contains(holding.member())) {
+                hasActed |= attempt(holding, this::confine);
+            }
+        }
+        return hasActed || (floor != null && plan.moves().isEmpty());
+    }
+
+    private boolean prepare(QualifiedName name, Plan plan, long floor) {
+        Cluster issuer = cluster;
+        try {
+            if (issuer != null) {
+                long increment = group(name).members().get(0).sequence().increment();
+                issuer.prepare(name, Math.max(1, increment), floor);
+                if (plan.moves().isEmpty()) {
+                    changed.accept(
+                            "The cluster's sequence %s continues above %s.".formatted(name, floor));
+                }
+                return true;
+            }
+        } catch (SQLException e) {
+            clusterFailed(name, e);
+        }
+        return false;
+    }
+
+    private interface Step {
+        void take(Changes changes) throws SQLException;
+    }
+
+    /** Returns false after a failure, and then leaves the sequence alone for this round. */
+    private boolean attempt(Holding holding, Step step) {
+        Database database = databases.get(holding.member().site().index());
+        try {
+            if (!failed.contains(holding.member())) {
+                step.take(new Changes(database, holding));
+                return true;
+            }
+        } catch (SQLException e) {
+            failed.add(holding.member());
+            findings.add("cannot change " + holding + ": " + database.words(e));
+        }
+        return false;
+    }
+
+    private void confine(Changes changes) throws SQLException {
+        changes.awaitLockers();
+        if (changes.confine() != null) {
+            changed.accept(changes.holding() + " has the bounds of its range again.");
+        }
+    }
+
+    private void move(QualifiedName name, Move move, long floor, Changes changes, Set<Member> moved)
+            throws SQLException {
+        Holding holding = move.holding();
+        Span old = holding.claim();
+        if (move.reason() == Reason.HALF_USED
+                && old != null
+                && holding.isConfined()
+                && holding.left() > old.size() / 4
+                && changes.isBeingDumped()) {
+            throw new SQLException(
+                    "pg_dump is running, and a move would spoil its dump; run the command again when it has ended");
+        }
+        changes.awaitLockers();
+        Cluster issuer = cluster;
+        if (issuer == null) {
+            throw new SQLException("the cluster does not answer");
+        }
+        Span range;
+        try {
+            range = issuer.draw(name, move.size(), floor);
+        } catch (SQLException e) {
+            clusterFailed(name, e);
+            throw new SQLException("the cluster has issued no range", e);
+        }
+        Member.Site site = holding.member().site();
+        Position last =
+                changes.move(
+                        new RangeRecord(
+                                range.first(),
+                                range.last(),
+                                name,
+                                issuer.id(),
+                                site.holder(),
+                                site.oid(),
+                                holding.now()));
+        if (last != null || !holding.member().reserved().isEmpty()) {
+            moved.add(holding.member());
+        }
+        if (last != null) {
+            moves++;
+            String crossed = move.damageUpTo(last, floor);
+            if (crossed != null) {
+                reportDamage(crossed);
+            }
+            changed.accept(
+                    "%s has got the range %s, because %s."
+                            .formatted(holding, range, move.reason()));
+        }
+    }
+
+    /** An outage ends the use of the cluster in this round, because each call would wait for it. */
+    private void clusterFailed(QualifiedName name, SQLException e) {
+        findings.add(
+                "the cluster has failed for %s: %s (%s)"
+                        .formatted(name, e.getMessage(), e.getSQLState()));
+        if (String.valueOf(e.getSQLState()).matches("(08|57|40|NV).*")) {
+            cluster = null;
+        }
+    }
+
+    private void reportDamage(String text) {
+        if (damage.add(text)) {
+            damaged.accept(text);
+        }
+    }
+
+    Members members() {
+        return members;
+    }
+
+    List<Database> databases() {
+        return databases;
+    }
+
+    List<Result> results() {
+        return results;
+    }
+
+    Set<String> findings() {
+        return findings;
+    }
+
+    boolean hasCluster() {
+        return cluster != null;
+    }
+
+    boolean hasDamage() {
+        return !damage.isEmpty();
+    }
+
+    int moves() {
+        return moves;
+    }
+
+    @Override
+    public void close() {
+        databases.forEach(Database::close);
+    }
+}
