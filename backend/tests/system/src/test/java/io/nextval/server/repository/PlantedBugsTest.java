@@ -53,6 +53,7 @@ class PlantedBugsTest {
                 List.of(
                         "backend/tests/system",
                         "backend/tests/invoices",
+                        "backend/tests/interop",
                         "backend/state-machine",
                         "backend/server",
                         "jdbc-driver/protocol",
