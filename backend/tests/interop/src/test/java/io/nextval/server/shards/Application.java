@@ -55,12 +55,18 @@ final class Application implements AutoCloseable {
         builder.environment()
                 .putAll(
                         Map.of(
-                                "RELEASE", Integer.toString(release),
-                                "PGHOST", "127.0.0.1",
-                                "PGPORT", Integer.toString(port),
-                                "PGUSER", "app",
-                                "PGDATABASE", "shop",
-                                "NODE_PATH", System.getProperty("nextval.node.modules", "")));
+                                "RELEASE",
+                                Integer.toString(release),
+                                "PGHOST",
+                                "127.0.0.1",
+                                "PGPORT",
+                                Integer.toString(port),
+                                "PGUSER",
+                                "app",
+                                "PGDATABASE",
+                                "shop",
+                                "NODE_PATH",
+                                System.getProperty("nextval.node.modules", "")));
         Process process = builder.start();
         processes.add(process);
         return new Command(process, output);

@@ -290,7 +290,9 @@ final class Faults {
             long id = Sql.next(sequencer.url(), table.sequence());
             int span = table == Table.TICKETS ? 50 : 1;
             fleet.anyShard()
-                    .execute("INSERT INTO %s VALUES (%d, 'a program', %d)".formatted(table, id, span));
+                    .execute(
+                            "INSERT INTO %s VALUES (%d, 'a program', %d)"
+                                    .formatted(table, id, span));
         }
     }
 

@@ -59,7 +59,10 @@ final class RangesBench {
                 useMostOfTheRange();
                 blocker.setAutoCommit(false);
                 blocker.createStatement().execute(ONE_ROW.formatted("ranged"));
-                stall("a move that stays blocked", 0, () -> "exit code " + sequencer.tryApply().exitCode());
+                stall(
+                        "a move that stays blocked",
+                        0,
+                        () -> "exit code " + sequencer.tryApply().exitCode());
             }
         } finally {
             threads.shutdownNow();
@@ -84,7 +87,11 @@ final class RangesBench {
         Arrays.sort(rates);
         System.out.printf(
                 "%s: %.2f of a plain column's rate (quartiles %.2f to %.2f), %,.0f statements/s%n",
-                name, ratios[ROUNDS / 2], ratios[ROUNDS / 4], ratios[ROUNDS * 3 / 4], rates[ROUNDS / 2]);
+                name,
+                ratios[ROUNDS / 2],
+                ratios[ROUNDS / 4],
+                ratios[ROUNDS * 3 / 4],
+                rates[ROUNDS / 2]);
     }
 
     private double rate(String insert, String table) throws Exception {
@@ -156,7 +163,8 @@ final class RangesBench {
     }
 
     private long useMostOfTheRange() throws SQLException {
-        long position = bound("greatest(seqmax - (seqmax - seqmin) / 3, nextval(seqrelid) + 100000)");
+        long position =
+                bound("greatest(seqmax - (seqmax - seqmin) / 3, nextval(seqrelid) + 100000)");
         Sql.execute(url, "SELECT setval('ranged_id_seq', " + position + ")");
         return position;
     }

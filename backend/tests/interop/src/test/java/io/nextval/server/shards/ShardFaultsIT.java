@@ -50,7 +50,8 @@ final class ShardFaultsIT {
             for (int round = 1; round <= rounds; round++) {
                 Collections.shuffle(kinds, fleet.random);
                 for (Faults.Kind kind : kinds) {
-                    System.out.printf("%tT round %d: %s%n", System.currentTimeMillis(), round, kind);
+                    System.out.printf(
+                            "%tT round %d: %s%n", System.currentTimeMillis(), round, kind);
                     faults.inject(kind);
                     fleet.admit();
                     fleet.check();
