@@ -5,7 +5,6 @@ import io.nextval.server.cli.backup.DumpMarks;
 import io.nextval.server.cli.backup.DumpPositions;
 import io.nextval.server.cli.backup.DumpedSequences;
 import io.nextval.server.cli.backup.KeptSequences;
-import io.nextval.server.cli.backup.live.Definitions;
 import io.nextval.server.cli.backup.position.MarginRule;
 import io.nextval.server.cli.backup.position.MissingMargins;
 import io.nextval.server.cli.backup.position.PositionRule;
@@ -14,7 +13,6 @@ import io.nextval.server.cli.connect.Passwords;
 import io.nextval.server.cli.connect.SourceDatabase;
 import io.nextval.server.cli.connect.Target;
 import io.nextval.server.cli.files.PrivateFile;
-import io.nextval.server.cli.ids.ClusterMark;
 import io.nextval.server.cli.importing.Caps;
 import io.nextval.server.cli.importing.DumpLoader;
 import io.nextval.server.cli.importing.DumpScript;
@@ -41,7 +39,6 @@ import io.nextval.server.text.NameFilter;
 import io.nextval.server.text.TextFile;
 import io.nextval.sql.error.SqlState;
 import io.nextval.sql.model.QualifiedName;
-import io.nextval.sql.model.SequenceDefinition;
 
 import org.jspecify.annotations.Nullable;
 
@@ -407,7 +404,9 @@ final class ImportCommand implements Callable<Integer> {
         }
         DumpedSequences sequences = new DumpedSequences();
         file.read(DumpedSequences::needs, sequences::take);
-        refuseRanged(sequences.ranged().stream().filter(loaded).toList(), target);
+        try (Connection cluster = open(target)) {
+            sequences.refusalOfRanges(cluster, loaded).ifPresent(this::refuse);
+        }
         if (byRule && positions != null) {
             MissingMargins missing = sequences.missingMargins(positions, loaded);
             if (!missing.isEmpty() && positions.mayBeRefused()) {
@@ -440,24 +439,6 @@ final class ImportCommand implements Callable<Integer> {
             streams.err().println(DumpMarks.LOST_KEYS.formatted("this dump was taken"));
         }
         return code;
-    }
-
-    /**
-     * Only a sequence that a restore or {@code nextval ranges} has completed is past its ranges.
-     */
-    private void refuseRanged(List<QualifiedName> ranged, Target target) throws SQLException {
-        MissingMargins missing = new MissingMargins();
-        try (Connection cluster = open(target)) {
-            for (QualifiedName name : ranged) {
-                SequenceDefinition here = Definitions.of(cluster, name);
-                if (here == null || here.loading() || !ClusterMark.isSet(cluster, name)) {
-                    missing.addRanged(name);
-                }
-            }
-        }
-        if (!missing.isEmpty()) {
-            refuse(missing.referToRestore());
-        }
     }
 
     /** Stops an import before its first change. A dry run goes on, and says what would stop. */

@@ -1,7 +1,9 @@
 package io.nextval.server.cli.backup;
 
+import io.nextval.server.cli.backup.live.Definitions;
 import io.nextval.server.cli.backup.position.MarginRule;
 import io.nextval.server.cli.backup.position.MissingMargins;
+import io.nextval.server.cli.ids.ClusterMark;
 import io.nextval.sql.error.SqlException;
 import io.nextval.sql.model.Days;
 import io.nextval.sql.model.QualifiedName;
@@ -18,11 +20,14 @@ import io.nextval.wire.optimizers.RangeMark;
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -52,6 +57,22 @@ public final class DumpedSequences {
     /** The sequences with ranges, for which no margin of a dump counts. */
     public Set<QualifiedName> ranged() {
         return ranged;
+    }
+
+    /**
+     * Returns why an import must not load the sequences with ranges. Only one that a restore or
+     * {@code nextval ranges} has completed in the cluster is past them.
+     */
+    public Optional<String> refusalOfRanges(Connection cluster, Predicate<QualifiedName> loaded)
+            throws SQLException {
+        MissingMargins missing = new MissingMargins();
+        for (QualifiedName name : ranged.stream().filter(loaded).toList()) {
+            SequenceDefinition here = Definitions.of(cluster, name);
+            if (here == null || here.loading() || !ClusterMark.isSet(cluster, name)) {
+                missing.addRanged(name);
+            }
+        }
+        return missing.isEmpty() ? Optional.empty() : Optional.of(missing.referToRestore());
     }
 
     /** A margin that the user gave the dump counts, unless the sequence's rate has outgrown it. */
