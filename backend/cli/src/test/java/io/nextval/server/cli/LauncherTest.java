@@ -89,6 +89,7 @@ final class LauncherTest {
                 "sql",
                 "status",
                 "bench",
+                "ranges",
                 "import",
                 "dump",
                 "reconcile",

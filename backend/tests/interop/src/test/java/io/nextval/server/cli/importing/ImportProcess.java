@@ -78,7 +78,7 @@ public final class ImportProcess implements AutoCloseable {
     }
 
     /** Stops it as a service manager does, and waits for its end. */
-    void terminate() throws InterruptedException {
+    public void terminate() throws InterruptedException {
         process.destroy();
         if (!process.waitFor(Timeouts.seconds(60), TimeUnit.SECONDS)) {
             process.destroyForcibly();

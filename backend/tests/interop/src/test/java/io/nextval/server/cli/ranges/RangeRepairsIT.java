@@ -1,0 +1,173 @@
+package io.nextval.server.cli.ranges;
+
+import static io.nextval.server.cli.ranges.Shop.ORDERS;
+import static io.nextval.server.cli.ranges.Shop.bounds;
+import static io.nextval.server.cli.ranges.Shop.insert;
+import static io.nextval.testkit.Sql.execute;
+import static io.nextval.testkit.Sql.rows;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.List;
+
+/** What migrations and copies do to a range, in the right order and in the wrong one. */
+@Timeout(180)
+@Tag("nightly")
+final class RangeRepairsIT {
+    private final Shop shop;
+    private final String eu;
+    private final String us;
+
+    RangeRepairsIT(@TempDir Path directory) throws IOException, SQLException {
+        shop = new Shop(directory);
+        eu = shop.eu;
+        us = shop.us;
+    }
+
+    @AfterEach
+    void close() throws IOException, SQLException {
+        shop.close();
+    }
+
+    @Test
+    void strippedBoundsComeBackAndThePositionStays() throws Exception {
+        shop.switchOrders();
+        Span range = bounds(eu);
+        long last = insert(eu);
+        execute(eu, "ALTER SEQUENCE orders_id_seq NO MINVALUE NO MAXVALUE START 1");
+
+        shop.apply(0);
+
+        assertThat(bounds(eu)).isEqualTo(range);
+        assertThat(insert(eu)).isEqualTo(last + 1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "COMMENT ON SEQUENCE orders_id_seq IS 'replaced'",
+                """
+    DROP SEQUENCE orders_id_seq CASCADE; CREATE SEQUENCE orders_id_seq OWNED BY orders.id;
+    ALTER TABLE orders ALTER id SET DEFAULT nextval('orders_id_seq');
+    SELECT setval('orders_id_seq', max(id)) FROM orders"""
+            })
+    void aSequenceWithoutItsRecordGetsANewRange(String migration) throws Exception {
+        shop.switchOrders();
+        long highest = bounds(us).last();
+        insert(eu);
+        execute(eu, migration);
+
+        shop.apply(0);
+
+        assertThat(insert(eu)).isGreaterThan(highest);
+    }
+
+    @Test
+    void aRenamedSequenceKeepsItsIdsAndANewDatabaseJoinsThem() throws Exception {
+        shop.switchOrders();
+        Span range = bounds(us);
+        shop.migrate("ALTER SEQUENCE orders_id_seq RENAME TO purchases_id_seq");
+        String asia = shop.create("asia", "template1");
+        execute(asia, "CREATE TABLE purchases (id bigserial)");
+        shop.list("sequences = *", asia, eu, us);
+
+        shop.apply(0);
+
+        assertThat(bounds(us, "purchases_id_seq")).isEqualTo(range);
+        assertThat(bounds(asia, "purchases_id_seq").first()).isGreaterThan(range.last());
+        assertThat(rows(shop.cluster, "SELECT name FROM nextval.sequences"))
+                .containsExactly(ORDERS);
+    }
+
+    @Test
+    void aRangeThatTheFileNoLongerSelectsIsReported() throws Exception {
+        shop.switchOrders();
+        shop.migrate("ALTER SEQUENCE orders_id_seq OWNED BY NONE");
+        assertThat(shop.apply(1)).contains("has a range that will end");
+    }
+
+    @Test
+    void aNewTableIsReportedOnlyIfItHasHadTraffic() throws Exception {
+        shop.switchOrders();
+        shop.migrate(
+                "CREATE TABLE early (id serial PRIMARY KEY); INSERT INTO early DEFAULT VALUES");
+        shop.apply(0);
+        shop.assertSeparate("early_id_seq", eu, us);
+
+        shop.migrate("CREATE TABLE late (id serial PRIMARY KEY)");
+        shop.migrate("INSERT INTO late SELECT FROM generate_series(1, 7)");
+        assertThat(shop.run(1)).contains("the ids 1 to 7");
+        assertThat(shop.apply(1)).contains("the ids 1 to 7");
+        shop.assertSeparate("late_id_seq", eu, us);
+        shop.apply(0);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aCopyAndItsOriginalBothMove(boolean hasTraffic) throws Exception {
+        shop.switchOrders();
+        Span shared = bounds(eu);
+        long copied = insert(eu);
+        String copy = shop.create("copy", "eu");
+        shop.list("sequences = *", eu, us, copy);
+        if (hasTraffic) {
+            insert(copy);
+            insert(copy);
+            assertThat(shop.apply(1))
+                    .contains("the ids %s to %s".formatted(copied + 1, copied + 2));
+        } else {
+            shop.apply(0);
+        }
+
+        assertThat(List.of(bounds(eu), bounds(copy))).noneMatch(shared::overlaps);
+        shop.assertSeparate(ORDERS, eu, us, copy);
+    }
+
+    @Test
+    void aSequenceThatWasSetBackIsReported() throws Exception {
+        shop.switchOrders();
+        execute(eu, "ALTER SEQUENCE orders_id_seq NO MINVALUE NO MAXVALUE START 1 RESTART");
+        insert(eu);
+        insert(eu);
+        assertThat(shop.apply(1)).contains("the ids 1 to 2");
+        shop.assertSeparate(ORDERS, eu, us);
+    }
+
+    @Test
+    void anIdFromAnotherDatabasesRangeEndsThatRange() throws Exception {
+        shop.switchOrders();
+        long taken = bounds(us).first() + 100;
+        execute(eu, "INSERT INTO orders VALUES (" + taken + ")");
+        assertThat(shop.apply(1)).contains("has ids from the range of");
+        assertThat(insert(us)).isGreaterThan(taken);
+    }
+
+    @Test
+    void aNewAddressCostsARangeAndIsNoDamage() throws Exception {
+        shop.switchOrders();
+        insert(eu);
+        shop.list("sequences = *", eu.replace("localhost", "127.0.0.1"), us);
+        assertThat(shop.apply(0)).contains("its database has a new address");
+    }
+
+    @Test
+    void aReplacedClusterContinuesAboveAllRanges() throws Exception {
+        shop.switchOrders();
+        long highest = bounds(us).last();
+        shop.cluster = Shop.CLUSTER + "-replaced";
+        shop.apply(0);
+        assertThat(insert(eu)).isGreaterThan(highest);
+        shop.assertSeparate(ORDERS, eu, us);
+    }
+}

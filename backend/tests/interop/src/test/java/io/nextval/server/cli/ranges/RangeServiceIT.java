@@ -1,0 +1,162 @@
+package io.nextval.server.cli.ranges;
+
+import static io.nextval.server.cli.ranges.Shop.bounds;
+import static io.nextval.server.cli.ranges.Shop.insert;
+import static io.nextval.testkit.Sql.execute;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.nextval.server.cli.importing.ImportProcess;
+import io.nextval.server.cli.importing.ImportRun;
+import io.nextval.server.fixtures.Prometheus;
+import io.nextval.testkit.FreePorts;
+import io.nextval.testkit.SourceTree;
+
+import org.awaitility.core.ThrowingRunnable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/** Runs the service beside a real Prometheus, and causes each fault that the alerts warn of. */
+@Timeout(180)
+@Tag("nightly")
+final class RangeServiceIT {
+    private final Path directory;
+    private final Shop shop;
+    private final String eu;
+    private final String us;
+
+    RangeServiceIT(@TempDir Path directory) throws IOException, SQLException {
+        this.directory = directory;
+        shop = new Shop(directory);
+        eu = shop.eu;
+        us = shop.us;
+    }
+
+    @AfterEach
+    void close() throws IOException, SQLException {
+        shop.close();
+    }
+
+    private static final Path RULES =
+            SourceTree.ASSEMBLY.resolve("conf/prometheus/nextval.rules.yml");
+
+    private final String address = "127.0.0.1:" + FreePorts.next();
+
+    @Test
+    void theServiceMovesRangesAndEachAlertFiresAfterItsCause() throws Exception {
+        assumeTrue(Prometheus.programs().isPresent(), "no Prometheus in -Dnextval.prometheus");
+        shop.migrate("CREATE TABLE orders (id serial PRIMARY KEY)");
+        try (Prometheus prometheus = watch()) {
+            try (ImportProcess service =
+                    ImportProcess.startCommand(
+                            directory,
+                            Map.of(),
+                            "ranges",
+                            shop.cluster,
+                            "--id-file=shop.ids",
+                            "--apply",
+                            "--watch",
+                            "--interval=0.2",
+                            "--http=" + address)) {
+                eventually(() -> assertThat(get("/health/ready").statusCode()).isEqualTo(200));
+                assertThat(all("# TYPE (\\w+)", get("/metrics").body()))
+                        .hasSameElementsAs(
+                                all(
+                                        "`(nextval_ranges_\\w+)`",
+                                        Files.readString(
+                                                Path.of(
+                                                        System.getProperty("nextval.docs"),
+                                                        "reference/ranges.md"))));
+                expect(prometheus);
+
+                Span first = bounds(eu);
+                try (Connection open = DriverManager.getConnection(eu);
+                        Statement statement = open.createStatement()) {
+                    open.setAutoCommit(false);
+                    statement.execute(
+                            "SELECT setval('orders_id_seq', %s)".formatted(first.last() - 100));
+                    expect(prometheus, "NextvalRangesStuck", "NextvalRangeLow");
+                    assertThat(get("/health/ready").statusCode()).isEqualTo(503);
+                }
+                expect(prometheus);
+                assertThat(bounds(eu).first()).isGreaterThan(first.last());
+
+                String asia = shop.create("asia", "template1");
+                execute(asia, "CREATE TABLE orders (id serial PRIMARY KEY)");
+                insert(asia);
+                execute(asia, "INSERT INTO orders VALUES (1900000000)");
+                shop.list("sequences = *", eu, us, asia);
+                expect(prometheus, "NextvalRangedIdsRepeated", "NextvalRangedIdsEnd");
+                assertThat(insert(asia)).isGreaterThan(1_900_000_000);
+
+                service.terminate();
+                ImportRun run = service.awaitEnd();
+                assertThat(run.exitCode()).isZero();
+                assertThat(run.out() + run.err())
+                        .contains("the ids 1 to 1", "is locked by process");
+            }
+            expect(prometheus, "NextvalRangedIdsRepeated", "NextvalRangesDown");
+        }
+        String group = Files.readString(RULES).split("- name: nextval-(ranges|numbering)", -1)[1];
+        assertThat(all("- alert: (\\w+)", group)).as("the alerts that this test fires").hasSize(5);
+    }
+
+    /** Starts a Prometheus with the documented job and shorter delays. */
+    private Prometheus watch() throws IOException {
+        Files.writeString(
+                directory.resolve("rules.yml"),
+                Files.readString(RULES).replaceAll("for: \\w+", "for: 2s"));
+        String job = RangeManualIT.blocks("reference/ranges.md", "yaml").get(0);
+        return new Prometheus(
+                Prometheus.programs().orElseThrow(),
+                directory,
+                "rule_files: [rules.yml]\n" + job.replace("app1:7654", address));
+    }
+
+    private HttpResponse<String> get(String path) throws IOException, InterruptedException {
+        return HttpClient.newHttpClient()
+                .send(
+                        HttpRequest.newBuilder(URI.create("http://" + address + path)).build(),
+                        HttpResponse.BodyHandlers.ofString());
+    }
+
+    private static List<String> all(String pattern, String text) {
+        return Pattern.compile(pattern).matcher(text).results().map(each -> each.group(1)).toList();
+    }
+
+    private static void expect(Prometheus prometheus, String... names) {
+        eventually(
+                () ->
+                        assertThat(prometheus.firing())
+                                .map(Prometheus.Alert::name)
+                                .containsExactlyInAnyOrder(names));
+    }
+
+    private static void eventually(ThrowingRunnable check) {
+        await().atMost(Duration.ofSeconds(30))
+                .pollInterval(Duration.ofMillis(500))
+                .ignoreExceptionsInstanceOf(IOException.class)
+                .untilAsserted(check);
+    }
+}
