@@ -64,11 +64,7 @@ record RecoveredMargins(PositionSources sources, Map<Integer, Instant> ends, Ins
                 hasDocuments
                         ? sources.afterDocuments(name, known)
                         : rule.of(name, known, ids == null ? null : ids.valuesLeft());
-        if (sources.lackRanges(name, sequence.comment())) {
-            missing.addRanged(name);
-        } else {
-            missing.check(name, known, margin, ids != null);
-        }
+        sources.check(name, sequence.comment(), known, margin, missing);
         // The merge of the documents adds their margin later.
         PositionRule move =
                 new PositionRule(sequence.definition(), hasDocuments ? 0 : margin.values());

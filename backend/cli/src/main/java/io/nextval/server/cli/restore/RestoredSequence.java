@@ -192,11 +192,7 @@ final class RestoredSequence implements Closeable {
             margin = margins.of(name, known, ids == null ? null : ids.valuesLeft());
             marginWithoutEvidence = margin.values();
         }
-        if (sources.lackRanges(name, comment)) {
-            missing.addRanged(name);
-        } else {
-            missing.check(name, known, margin, ids != null);
-        }
+        sources.check(name, comment, known, margin, missing);
     }
 
     static String reason(PositionSources sources, DumpPositions positions) {

@@ -246,7 +246,7 @@ public record MarginRule(
     }
 
     /** A margin counts whole increments, so that a sequence keeps its residue. */
-    private static long fullDistance(SequenceDefinition definition) {
+    static long fullDistance(SequenceDefinition definition) {
         return Math.abs((DISTANCE - 1) / definition.increment()) + 1;
     }
 

@@ -18,6 +18,8 @@ import java.util.Locale;
  * sequence is no safe choice either.
  */
 public final class MissingMargins {
+    private static final int SHARES_OF_32_BITS = 10;
+
     private static final int NAMED_MAX = 20;
     private static final long SUGGESTION_MIN = 10_000;
 
@@ -36,6 +38,30 @@ public final class MissingMargins {
     /** Notes a sequence with ranges. They grow, so no margin can be suggested. */
     public void addRanged(QualifiedName name) {
         withRanges.add(name);
+    }
+
+    /**
+     * Notes a sequence whose ranges the id file shows, if its default margin would take much of
+     * what fits into 32 bits. Its rate counts each range as issued, and cannot tell those from the
+     * draws of programs, which only the margin covers.
+     */
+    public void checkRanged(QualifiedName name, MarginRule.Known known, Margin margin) {
+        long left = (Integer.MAX_VALUE - known.position()) / known.definition().increment();
+        long distance = MarginRule.fullDistance(known.definition());
+        if (margin.basis() != Margin.Basis.CHOICE
+                && margin.values() > known.least()
+                && left > 0
+                && margin.values() > Math.max(distance, left / SHARES_OF_32_BITS)) {
+            named.add(
+                    new Missing(
+                            name,
+                            distance,
+                            left,
+                            String.format(
+                                    Locale.ROOT,
+                                    "its rate includes its ranges, and would skip %,d values. This margin is enough, unless programs have drawn more from the cluster itself",
+                                    margin.values())));
+        }
     }
 
     /**

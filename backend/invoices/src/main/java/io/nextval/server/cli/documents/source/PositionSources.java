@@ -2,6 +2,7 @@ package io.nextval.server.cli.documents.source;
 
 import io.nextval.server.cli.backup.position.Margin;
 import io.nextval.server.cli.backup.position.MarginRule;
+import io.nextval.server.cli.backup.position.MissingMargins;
 import io.nextval.server.cli.ids.ColumnRange;
 import io.nextval.server.cli.ids.IdColumns;
 import io.nextval.server.config.StartupException;
@@ -35,13 +36,22 @@ public record PositionSources(
     }
 
     /**
-     * Whether a sequence has ranges whose ends nothing covers. A margin for many sequences does
-     * not, and neither does an id file without the record of any of its ranges.
+     * Notes a sequence whose margin the user must choose. If it has ranges, a margin for many
+     * sequences does not cover them, and neither does an id file without the record of any.
      */
-    public boolean lackRanges(QualifiedName name, @Nullable String comment) {
-        return RangeMark.isIn(comment)
-                && !showRanges(name)
-                && !margins.chosenFor().containsKey(name);
+    public void check(
+            QualifiedName name,
+            @Nullable String comment,
+            MarginRule.Known known,
+            Margin margin,
+            MissingMargins missing) {
+        if (showRanges(name)) {
+            missing.checkRanged(name, known, margin);
+        } else if (RangeMark.isIn(comment) && !margins.chosenFor().containsKey(name)) {
+            missing.addRanged(name);
+            return;
+        }
+        missing.check(name, known, margin, idsOf(name) != null);
     }
 
     /** Returns the margin of a sequence whose documents are given. */

@@ -171,6 +171,25 @@ final class RangeRestoreIT {
     }
 
     @Test
+    void aMarginThatTheRangesHaveInflatedMustBeChosen() throws Exception {
+        createMarked(OLD);
+        execute(OLD, "SELECT nextval('orders_id_seq') FROM generate_series(1, " + END + ")");
+
+        assertThat(restore(1, idFile())).contains("--margin public.orders_id_seq=" + MARGIN);
+        assertEmpty(NEW);
+
+        run(
+                0,
+                "restore",
+                NEW,
+                "--dump",
+                dump("1000"),
+                idFile(),
+                "--margin=orders_id_seq=" + MARGIN);
+        assertThat(next(NEW, ORDERS)).isEqualTo(END + MARGIN + 1);
+    }
+
+    @Test
     @Tag("nightly")
     void aRenamedSequenceIsCreatedUnderTheNameInItsRecord() throws Exception {
         execute(us, "ALTER SEQUENCE orders_id_seq RENAME TO purchases_id_seq");
