@@ -50,6 +50,7 @@ final class ManualTest {
                     "backend/tests/testkit",
                     "backend/tests/interop",
                     "backend/tests/invoices",
+                    "jdbc-driver/tests/hibernate",
                     "jdbc-driver/tests/frameworks");
 
     private static final Pattern ALERT = Pattern.compile("(?m)- alert: (\\w+\\n(?: {8}.*\\n)+)");
