@@ -373,6 +373,17 @@ groups:
             Inserts fail at the end of the range. Remove the cause that the service's log names.
             See docs/reference/ranges.md#refusals.
 
+      # A bulk load can end a range within seconds, and the next round has then moved it.
+      - alert: NextvalRangeEnded
+        expr: time() - max by (job) (max_over_time(nextval_ranges_exhausted_timestamp_seconds[1h])) < 3600
+        labels:
+          severity: critical
+        annotations:
+          summary: The service of {{ $labels.job }} has found a range at its end
+          description: >-
+            Inserts may have failed. The log names the sequence. Before a bulk load, ask for its ids
+            with `--reserve`. See docs/develop/ranges.md#3-keep-the-ranges-filled.
+
       - alert: NextvalRangedIdsEnd
         expr: max by (job, sequence) (nextval_ranges_used_ratio) > 0.8
         for: 5m

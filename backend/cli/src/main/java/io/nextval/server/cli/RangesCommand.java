@@ -55,6 +55,8 @@ final class RangesCommand implements Callable<Integer> {
     static final String NAME = "ranges";
 
     private static final Pattern REQUEST = Pattern.compile("(.+)=(\\d{1,18})");
+    private static final double DELAY_SECONDS_MIN = 0.01;
+    private static final double DELAY_SECONDS_MAX = 30;
     private static final Duration INTERVAL = Duration.ofSeconds(10);
 
     @Mixin private ConnectionOptions connection = new ConnectionOptions();
@@ -70,6 +72,14 @@ final class RangesCommand implements Callable<Integer> {
                     "Leave each database at least this many ids of the sequence, as before a bulk"
                             + " load. Can be repeated.")
     private List<String> reserves = new ArrayList<>();
+
+    @Option(
+            names = "--max-delay",
+            paramLabel = "SECONDS",
+            description =
+                    "Longest time for which a move may delay inserts, up to 30. Default: 1.8, or half"
+                            + " of a shorter lock_timeout or statement_timeout of the database or a role.")
+    private @Nullable Double maxDelay;
 
     @Option(names = "--watch", description = "With --apply, continue until a signal arrives.")
     private boolean watches;
@@ -118,7 +128,7 @@ final class RangesCommand implements Callable<Integer> {
     private int watch(Target target) {
         Shutdown shutdown = new Shutdown();
         List.of("TERM", "INT").forEach(name -> Signals.register(name, shutdown::begin));
-        new RangeService(this::sections, () -> connect(target), shutdown)
+        new RangeService(this::sections, () -> connect(target), delayMax(), shutdown)
                 .run(
                         interval == null ? INTERVAL : NumberCommand.seconds(interval, "--interval"),
                         http == null ? null : NumberCommand.address(http));
@@ -127,7 +137,7 @@ final class RangesCommand implements Callable<Integer> {
 
     private int runOnce(Target target) throws SQLException {
         Map<QualifiedName, Long> requests = requests();
-        SingleRun run = new SingleRun(sections(), streams);
+        SingleRun run = new SingleRun(sections(), delayMax(), streams);
         Connection cluster;
         try {
             cluster = connect(target);
@@ -143,6 +153,14 @@ final class RangesCommand implements Callable<Integer> {
                     ? StartupException.EXIT_OK
                     : StartupException.EXIT_FAILURE;
         }
+    }
+
+    private @Nullable Duration delayMax() {
+        if (maxDelay != null && !(maxDelay >= DELAY_SECONDS_MIN && maxDelay <= DELAY_SECONDS_MAX)) {
+            throw DatabaseOptions.usage(
+                    "bad value " + maxDelay + " for --max-delay; allowed: 0.01 to 30 seconds");
+        }
+        return maxDelay == null ? null : NumberCommand.seconds(maxDelay, "--max-delay");
     }
 
     private static Connection connect(Target target) {

@@ -118,7 +118,7 @@ final class ClusterRecords implements Records, AutoCloseable {
             Pair pair = pairs.get(name);
             if (pair != null) {
                 Objects.requireNonNull(loads.get(pair.here().name()))
-                        .add(new CommentOnSequence(pair.here(), RangeMark.addTo(null)));
+                        .add(new CommentOnSequence(pair.here(), RangeMark.UNKNOWN.addTo(null)));
             }
         }
         return loads;

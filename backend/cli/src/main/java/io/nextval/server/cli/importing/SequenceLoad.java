@@ -261,7 +261,10 @@ final class SequenceLoad {
         }
         unfinished = false;
         if (hasRanges && !ClusterMark.isSet(cluster, name)) {
-            ClusterMark.set(cluster, name); // An existing sequence has kept its own comment.
+            ClusterMark.set(
+                    cluster,
+                    name,
+                    RangeMark.UNKNOWN); // An existing sequence has kept its own comment.
         }
     }
 

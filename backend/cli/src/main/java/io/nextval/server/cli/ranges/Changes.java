@@ -23,10 +23,12 @@ import java.util.stream.Collectors;
  * The changes to one sequence of a database. Each is a DO block that is sent together with its
  * COMMIT, so no lock waits for this process. A change returns null, and leaves the sequence alone,
  * if that is no longer as it was read. One thread.
+ *
+ * @param delayMax the user's limit for the delay of an insert; null for the default
  */
-record Changes(Database database, Holding holding) {
-    /** Inserts queue behind a change that waits, so the longer waits come last. */
-    private static final List<Integer> LOCK_TIMEOUTS_MILLIS = List.of(50, 200, 800, 1_700, 1_700);
+record Changes(Database database, Holding holding, @Nullable Duration delayMax) {
+    /** Of the longest delay. Inserts queue behind a change that waits, so that one comes last. */
+    private static final List<Integer> LOCK_TIMEOUT_PERCENTS = List.of(3, 12, 45, 95, 95);
 
     private static final int STALL_MILLIS_MAX = 1_800;
 
@@ -53,19 +55,11 @@ record Changes(Database database, Holding holding) {
               AND l.database = %s AND ((l.relation = %s AND l.mode <> 'AccessShareLock')
                                        OR l.relation = ANY (ARRAY[%s]::regclass[]))""";
 
-    /** The reserve needed no privilege, so a role may lack the one that the new default needs. */
+    /** Every role could draw from the reserve, also through a view, a rule or a function. */
     private static final String SERIAL =
             """
             EXECUTE format('ALTER TABLE %%s ALTER %%I SET DEFAULT nextval(%%L)', %1$s, %2$s, own);
-            FOR inserter IN
-                SELECT DISTINCT CASE grantee WHEN 0 THEN 'PUBLIC' ELSE grantee::regrole::text END
-                FROM pg_class c JOIN pg_attribute a ON a.attrelid = c.oid,
-                     aclexplode(coalesce(c.relacl, acldefault('r', c.relowner)) || a.attacl)
-                WHERE privilege_type = 'INSERT'
-                  AND c.oid IN (SELECT relid FROM pg_partition_tree(%1$s) UNION SELECT %1$s)
-            LOOP
-                EXECUTE format('GRANT USAGE ON SEQUENCE %%s TO %%s', own, inserter);
-            END LOOP;
+            EXECUTE format('GRANT USAGE ON SEQUENCE %%s TO PUBLIC', own);
             """;
 
     /** An identity would reach no partition before PostgreSQL 17, and needs a NOT NULL integer. */
@@ -183,13 +177,14 @@ record Changes(Database database, Holding holding) {
     private @Nullable Position run(String statements) throws SQLException {
         String block =
                 """
-                DECLARE own regclass; was bigint := 0; used boolean := false; inserter text;
+                DECLARE own regclass; was bigint := 0; used boolean := false;
                 BEGIN
                 PERFORM set_config('synchronous_commit', 'local', true)
                 WHERE current_setting('synchronous_commit') = 'off';
                 %s RAISE INFO '%s%% %%', was, used; END"""
                         .formatted(statements, POSITION);
-        for (int timeout : LOCK_TIMEOUTS_MILLIS) {
+        for (int percent : LOCK_TIMEOUT_PERCENTS) {
+            long timeout = Math.max(1, stallMillisMax() * percent / 100);
             String script =
                     """
                     SET TRANSACTION ISOLATION LEVEL READ COMMITTED; SET LOCAL lock_timeout = %s;
@@ -224,8 +219,17 @@ record Changes(Database database, Holding holding) {
         throw new SQLException("the database has not confirmed the change");
     }
 
-    private int stallMillisMax() {
-        return holding.member().reserved().isEmpty() ? STALL_MILLIS_MAX : TAKEOVER_MILLIS_MAX;
+    /** A longer delay than the database's own timeouts would fail an insert. */
+    private long stallMillisMax() {
+        long timeout = holding.member().site().timeoutMillis();
+        long millis =
+                delayMax != null
+                        ? delayMax.toMillis()
+                        : Math.min(
+                                STALL_MILLIS_MAX, timeout == 0 ? Long.MAX_VALUE : timeout / 2 + 1);
+        return holding.member().reserved().isEmpty()
+                ? millis
+                : Math.min(millis, TAKEOVER_MILLIS_MAX);
     }
 
     /**
@@ -245,11 +249,11 @@ record Changes(Database database, Holding holding) {
         }
     }
 
-    /** A dump that has read the old bounds and the new position cannot be restored. */
-    boolean isBeingDumped() throws SQLException {
+    /** Whether a program of this name is connected to the database. */
+    boolean isRunning(String program) throws SQLException {
         String query =
-                "SELECT EXISTS (SELECT FROM pg_catalog.pg_stat_activity"
-                        + " WHERE datname = current_database() AND application_name = 'pg_dump')";
+                "SELECT EXISTS (SELECT FROM pg_catalog.pg_stat_activity WHERE datname = current_database() AND application_name = %s)"
+                        .formatted(postgresLiteral(program));
         return database.read(statement -> Database.one(statement, query, r -> r.getBoolean(1)));
     }
 
@@ -270,7 +274,7 @@ record Changes(Database database, Holding holding) {
 
     private static SQLException blocked(Map<String, String> lockers) {
         return new SQLException(
-                "it is locked by %s; run the command again when that has ended"
+                "it is locked by %s; run the command again when that has ended. If such transactions always overlap, allow a longer --max-delay"
                         .formatted(
                                 lockers.isEmpty()
                                         ? "other transactions"

@@ -9,6 +9,9 @@ import io.nextval.server.cli.ranges.Reading.Issuer;
 import io.nextval.sql.model.QualifiedName;
 import io.nextval.sql.model.SequenceDefinition;
 import io.nextval.sql.statement.AdvanceCounters;
+import io.nextval.wire.optimizers.RangeMark;
+
+import org.jspecify.annotations.Nullable;
 
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -22,19 +25,19 @@ record Cluster(Connection connection) {
         return connection.unwrap(NextvalConnection.class).client().clusterId();
     }
 
-    boolean isMarked(QualifiedName name) throws SQLException {
-        return ClusterMark.isSet(connection, name);
+    @Nullable RangeMark mark(QualifiedName name) throws SQLException {
+        return ClusterMark.of(connection, name);
     }
 
-    Issuer read(QualifiedName name, boolean isMarked) throws SQLException {
+    Issuer read(QualifiedName name, @Nullable RangeMark mark) throws SQLException {
         SequenceDefinition definition = Definitions.of(connection, name);
         if (definition == null) {
-            return new Issuer(id(), null, 0, false);
+            return new Issuer(id(), null, 0, null);
         } else if (definition.numbering().hasCounters()) {
-            return new Issuer(id(), definition, 0, isMarked);
+            return new Issuer(id(), definition, 0, mark);
         }
         AdvanceCounters.Position at = new LiveSequence(connection, name, definition).ownPosition();
-        return new Issuer(id(), definition, at.called() ? at.value() : at.value() - 1, isMarked);
+        return new Issuer(id(), definition, at.called() ? at.value() : at.value() - 1, mark);
     }
 
     /**
@@ -42,7 +45,8 @@ record Cluster(Connection connection) {
      *
      * @param increment of a new sequence; Hibernate requires the one that it has in the database
      */
-    void prepare(QualifiedName name, long increment, long floor) throws SQLException {
+    void prepare(QualifiedName name, long increment, long floor, RangeMark mark)
+            throws SQLException {
         try (Statement statement = connection.createStatement()) {
             if (Definitions.of(connection, name) == null) {
                 String schema = SqlQuotes.identifier(Objects.requireNonNull(name.schema()));
@@ -59,11 +63,11 @@ record Cluster(Connection connection) {
                         "CREATE SEQUENCE IF NOT EXISTS %s INCREMENT %s START %s"
                                 .formatted(name.toSql(), increment, Sizes.plus(floor, 1)));
             }
-            if (read(name, false).last() < floor) {
+            if (read(name, null).last() < floor) {
                 statement.execute("SELECT advance(%s, %s)".formatted(literal(name), floor));
             }
         }
-        ClusterMark.set(connection, name);
+        ClusterMark.set(connection, name, mark);
     }
 
     /**

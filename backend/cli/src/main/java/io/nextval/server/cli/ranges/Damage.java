@@ -25,6 +25,11 @@ record Damage(Reading reading) {
                 all.add(outside(holding, new Span(first, reach)));
             }
             Span range = holding.claim();
+            if (range != null && isClusterBehind(holding)) {
+                all.add(
+                        "the cluster's sequence %s was set back, so programs may have drawn the ids %s, which are the range of %s"
+                                .formatted(reading.name(), range, holding));
+            }
             if (range == null || !holding.isHolder() || isCopied(holding)) {
                 continue;
             }
@@ -43,6 +48,17 @@ record Damage(Reading reading) {
             }
         }
         return all;
+    }
+
+    private boolean isClusterBehind(Holding holding) {
+        RangeRecord record = holding.record();
+        Reading.Issuer cluster = reading.cluster();
+        return record != null
+                && cluster != null
+                && cluster.definition() != null
+                && record.cluster().equals(cluster.clusterId())
+                && record.sequence().equals(reading.name())
+                && cluster.last() < record.last();
     }
 
     /** Returns the least id that a sequence may have issued without the right to; null for none. */
@@ -99,7 +115,10 @@ record Damage(Reading reading) {
             Span theirs = other.claim();
             if (theirs != null && range == null) {
                 first = Math.min(first, theirs.first());
-            } else if (theirs != null && range != null && other.isHolder()) {
+            } else if (theirs != null
+                    && range != null
+                    && other.isHolder()
+                    && !other.member().site().equals(holding.member().site())) {
                 first =
                         theirs.overlaps(range)
                                 ? Math.min(first, Math.max(theirs.first(), range.first()))

@@ -29,9 +29,21 @@ final class Database implements AutoCloseable {
     private static final int LOGIN_TIMEOUT_SECONDS = 10;
     private static final int NETWORK_TIMEOUT_MILLIS = 40_000;
     private static final int VERSION_MIN = 13;
-    private static final String READING =
-            "SET TRANSACTION ISOLATION LEVEL READ COMMITTED, READ ONLY;"
-                    + " SET LOCAL lock_timeout = '2s'; SET LOCAL statement_timeout = '30s'";
+    static final String READ_ONLY = "SET TRANSACTION ISOLATION LEVEL READ COMMITTED, READ ONLY; ";
+
+    /** Also the least timeout that the server, the database or a role sets for its statements. */
+    private static final String IDENTITY =
+            """
+            SELECT d.oid, to_regnamespace('id_reserve') IS NOT NULL,
+                   d.oid || ' ' || extract(epoch FROM pg_postmaster_start_time()),
+                   (SELECT min(nullif(extract(epoch FROM (timeout || CASE WHEN timeout ~ '[0-9]$' THEN 'ms' ELSE '' END)::interval), 0)) * 1000
+                    FROM (SELECT reset_val FROM pg_catalog.pg_settings
+                          WHERE name IN ('lock_timeout', 'statement_timeout')
+                          UNION ALL
+                          SELECT substring(setting FROM '^(?:lock|statement)_timeout=([0-9.]+ ?(?:ms|s|min)?)$')
+                          FROM pg_catalog.pg_db_role_setting, unnest(setconfig) setting
+                          WHERE setdatabase IN (0, d.oid)) t (timeout))
+            FROM pg_catalog.pg_database d WHERE datname = current_database()""";
 
     private final int index;
     private final IdSection section;
@@ -78,10 +90,7 @@ final class Database implements AutoCloseable {
         }
         return one(
                 statement,
-                """
-                SELECT oid, to_regnamespace('id_reserve') IS NOT NULL,
-                       oid || ' ' || extract(epoch FROM pg_postmaster_start_time())
-                FROM pg_catalog.pg_database WHERE datname = current_database()""",
+                IDENTITY,
                 row ->
                         new Identity(
                                 new Site(
@@ -89,7 +98,8 @@ final class Database implements AutoCloseable {
                                         source.shown(),
                                         holder(),
                                         row.getLong(1),
-                                        row.getBoolean(2)),
+                                        row.getBoolean(2),
+                                        row.getLong(4)),
                                 row.getString(3)));
     }
 
@@ -97,7 +107,9 @@ final class Database implements AutoCloseable {
     <T> T read(Work<T> work) throws SQLException {
         return use(
                 statement -> {
-                    statement.execute(READING);
+                    statement.execute(
+                            READ_ONLY
+                                    + "SET LOCAL lock_timeout = '2s'; SET LOCAL statement_timeout = '30s'");
                     return work.run(statement);
                 });
     }
@@ -118,10 +130,14 @@ final class Database implements AutoCloseable {
             } catch (SQLException e) {
                 outage = e; // Each further attempt would delay the other databases.
             }
-            if (index >= KEPT_CONNECTIONS_MAX) {
+            if (!keepsConnection()) {
                 close();
             }
         }
+    }
+
+    boolean keepsConnection() {
+        return index < KEPT_CONNECTIONS_MAX;
     }
 
     private Connection connect() throws SQLException {
@@ -139,7 +155,8 @@ final class Database implements AutoCloseable {
 
     /** Returns the words of a failure, without a password or the text of a statement. */
     String words(SQLException e) {
-        return source.words(e).replaceFirst(" Where: .*", "") + PrimaryCheck.remedy(e);
+        return source.words(e).replaceFirst(" (Where|Hint|Position): .*", "")
+                + PrimaryCheck.remedy(e);
     }
 
     static <T> List<T> all(Statement statement, String query, Row<T> reader) throws SQLException {

@@ -33,12 +33,9 @@ record Holding(Member member, Settings settings, Position position, boolean isNe
         return settings.comment() != null && settings.comment().contains(RangeRecord.PENDING);
     }
 
-    /** Whether its record names this database, and not one that it was copied from. */
     boolean isHolder() {
         RangeRecord record = record();
-        return record != null
-                && record.holder().equals(member.site().holder())
-                && record.databaseOid() == member.site().oid();
+        return record != null && member.site().holds(record);
     }
 
     /**
@@ -96,6 +93,13 @@ record Holding(Member member, Settings settings, Position position, boolean isNe
         return range == null || !isInside()
                 ? 0
                 : range.bounds(increment()).last() - position.unused() + 1;
+    }
+
+    /** Whether its next draw fails at the end of its range. */
+    boolean isExhausted() {
+        return isConfined()
+                && position.called()
+                && position.value() > settings.bounds().last() - increment();
     }
 
     /** Returns the greatest id that an application can have made of the values up to this one. */

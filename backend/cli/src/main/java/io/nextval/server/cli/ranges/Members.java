@@ -9,24 +9,20 @@ import io.nextval.sql.model.QualifiedName;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.function.BinaryOperator;
 
 /** The sequences of all databases, by the cluster's sequence that serves them. One thread. */
 final class Members {
     private final Map<Database, Catalog> catalogs = new LinkedHashMap<>();
     private final Map<QualifiedName, Group> groups = new LinkedHashMap<>();
-
-    /** The cluster's sequence for each name that a served sequence has in a database. */
-    private final Map<QualifiedName, QualifiedName> names = new HashMap<>();
 
     private final List<String> findings = new ArrayList<>();
     private final List<Database> down = new ArrayList<>();
@@ -50,14 +46,15 @@ final class Members {
                 findings.add("cannot read " + database + ": " + database.words(e));
             }
         }
-        chooseNames();
-        catalogs.values().forEach(this::addMembers);
-        catalogs.values().forEach(this::checkOthers);
+        Names names = new Names(catalogs.values());
+        catalogs.values().forEach(catalog -> addMembers(catalog, names));
+        catalogs.values().forEach(catalog -> checkOthers(catalog, names));
         groups.values().forEach(group -> down.forEach(each -> group.unread().add(each.toString())));
         if (groups.isEmpty() && down.isEmpty()) {
             findings.add(
                     "the id file selects no sequence; correct it, or migrate the databases first");
         }
+        checkExclusions();
     }
 
     /** Two addresses lead to one database if an advisory lock through one excludes the other. */
@@ -80,40 +77,18 @@ final class Members {
         }
     }
 
-    /**
-     * Sequences of one name share their ids, also after a rename, and whichever database knows of
-     * it. The id file's name for them comes first, and then the one that has given them ids.
-     */
-    private void chooseNames() {
-        BinaryOperator<QualifiedName> first =
-                BinaryOperator.minBy(Comparator.comparing(QualifiedName::toSql));
-        Map<QualifiedName, QualifiedName> sources = new HashMap<>();
-        Map<QualifiedName, QualifiedName> named = new HashMap<>();
-        for (Catalog catalog : catalogs.values()) {
-            for (Served served : catalog.served()) {
-                QualifiedName own = served.sequence().name();
-                QualifiedName source = catalog.source(served);
-                names.put(own, own);
-                if (catalog.isNamed(served)) {
-                    named.merge(own, served.clusterName(), first);
-                } else if (source != null) {
-                    sources.merge(own, source, first);
-                }
-            }
-        }
-        names.putAll(sources);
-        names.putAll(named);
-    }
-
-    private void addMembers(Catalog catalog) {
+    private void addMembers(Catalog catalog, Names names) {
         Site site = catalog.identity().site();
         for (Served served : catalog.served()) {
             Member member = catalog.member(served);
-            QualifiedName name =
-                    catalog.isNamed(served)
-                            ? served.clusterName()
-                            : names.getOrDefault(served.sequence().name(), served.clusterName());
-            if (!member.reserved().isEmpty() && !name.equals(catalog.source(served))) {
+            QualifiedName name = Objects.requireNonNull(names.of(served.sequence()));
+            if (catalog.isNamed(served) && !name.equals(served.clusterName())) {
+                leaveOut(
+                        name,
+                        member.toString(),
+                        "is listed under %s, but its name or a column is also listed under %s; use one name for all databases"
+                                .formatted(served.clusterName(), name));
+            } else if (!member.reserved().isEmpty() && !name.equals(catalog.source(served))) {
                 // The reserves of the other databases would go on drawing beside the ranges.
                 leaveOut(
                         name,
@@ -137,10 +112,10 @@ final class Members {
                         });
     }
 
-    private void checkOthers(Catalog catalog) {
+    private void checkOthers(Catalog catalog, Names names) {
         for (LocalSequence other : catalog.file().others()) {
             RangeRecord record = RangeRecord.of(other.comment());
-            QualifiedName elsewhere = names.get(other.name());
+            QualifiedName elsewhere = names.of(other);
             String shown = other.name() + " in " + catalog.identity().site().shown();
             if (record != null) {
                 leaveOut(
@@ -151,9 +126,36 @@ final class Members {
                 leaveOut(
                         elsewhere,
                         shown,
-                        "is not in the id file, unlike the sequence of that name in another database; select it in all databases or in none");
+                        "is not in the id file, unlike the sequence of that name or column in another database; select it in all databases or in none");
             } else if (!"id_reserve".equals(other.name().schema())) {
                 unserved.add(other.name().toSql());
+            }
+        }
+    }
+
+    /** After a typing error or a rename, a pattern would take numbers that must not jump. */
+    private void checkExclusions() {
+        Map<String, Boolean> matches = new TreeMap<>();
+        catalogs.forEach(
+                (database, catalog) ->
+                        database.section()
+                                .exclusions(catalog.file())
+                                .forEach(
+                                        (name, found) ->
+                                                matches.merge(name, found, Boolean::logicalOr)));
+        matches.values().removeIf(found -> found);
+        if (matches.isEmpty() || !down.isEmpty()) {
+            return;
+        }
+        for (QualifiedName name : List.copyOf(groups.keySet())) {
+            List<Member> members = group(name).members();
+            if (!members.isEmpty()
+                    && members.stream()
+                            .allMatch(each -> RangeRecord.of(each.sequence().comment()) == null)) {
+                groups.remove(name);
+                findings.add(
+                        "%s gets no first range while the id file excludes %s, which matches no sequence; correct or remove that exclusion"
+                                .formatted(name, String.join(", ", matches.keySet())));
             }
         }
     }

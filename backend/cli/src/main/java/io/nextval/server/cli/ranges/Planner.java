@@ -86,7 +86,10 @@ final class Planner {
         long top = Math.max(top(), cluster == null ? 0 : cluster.last());
         List<Move> moves = new ArrayList<>();
         Long floor = null;
-        if (!due.isEmpty() || (cluster != null && !records.isEmpty() && !isTrusted(cluster))) {
+        if (!due.isEmpty()
+                || (cluster != null
+                        && !records.isEmpty()
+                        && (!isTrusted(cluster) || isMarkOutdated(cluster)))) {
             String obstacle = obstacle(cluster);
             if (obstacle != null) {
                 findings.add("no range of " + reading.name() + " can be given: " + obstacle);
@@ -205,16 +208,23 @@ final class Planner {
                 && records.stream().allMatch(record -> record.last() <= cluster.last());
     }
 
+    private boolean isMarkOutdated(Issuer cluster) {
+        return reading.unread().isEmpty() && !reading.mark().equals(cluster.mark());
+    }
+
     /** Returns why the cluster must not issue a range now; null if it may. */
     private @Nullable String obstacle(@Nullable Issuer cluster) {
         if (cluster == null) {
-            return "the cluster does not answer";
+            return "the command cannot use the cluster";
         } else if (!reading.unread().isEmpty() && !isTrusted(cluster)) {
             return "it could overlap the ids of %s, which could not be read; correct that, and run the command again"
                     .formatted(String.join(", ", reading.unread()));
         }
         SequenceDefinition definition = cluster.definition();
-        if (reading.holdings().stream().anyMatch(each -> !each.member().reserved().isEmpty())
+        if (definition == null && records.stream().anyMatch(record -> hasIssued(cluster, record))) {
+            // A new one would repeat the values that programs have drawn after the last range.
+            return "the cluster's sequence was dropped or renamed; restore it, rename it back, or give its new name in the id file";
+        } else if (reading.holdings().stream().anyMatch(each -> !each.member().reserved().isEmpty())
                 && (definition == null || greatestStored() > cluster.last())) {
             return "this cluster has not issued all ids of its columns, so id_reserve.sql may draw from another one; name that cluster, or run nextval reconcile --id-file if the ids were inserted explicitly";
         } else if (definition != null

@@ -5,30 +5,28 @@ import static io.nextval.rules.SqlQuotes.postgresLiteral;
 import io.nextval.server.cli.ids.LocalCatalog;
 import io.nextval.server.cli.ids.LocalColumn;
 import io.nextval.server.cli.ids.LocalSequence;
-import io.nextval.server.cli.ids.RangeRecord;
+import io.nextval.server.cli.ranges.Batch.Query;
+import io.nextval.server.cli.ranges.Batch.Results;
 import io.nextval.server.cli.ranges.Holding.Position;
 import io.nextval.server.cli.ranges.Holding.Settings;
 import io.nextval.server.cli.ranges.Member.Site;
 import io.nextval.server.cli.ranges.Reading.Stored;
-import io.nextval.server.cli.tables.PrimaryCheck;
 import io.nextval.sql.model.QualifiedName;
 
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.StringJoiner;
 
 /** The queries that read the sequences and ids of a database. Stateless. */
 final class Queries {
     /** The age of a relation in transactions. ALTER replaces its other rows in the catalog. */
-    private static final String AGE =
+    static final String AGE =
             """
             (SELECT max(age(xmin)) FROM pg_catalog.pg_depend
              WHERE classid = 'pg_catalog.pg_class'::regclass AND objid IN (%s))""";
@@ -42,27 +40,14 @@ final class Queries {
             FROM pg_catalog.pg_sequence, obj_description(seqrelid, 'pg_class') AS comment
             WHERE seqrelid = %s""";
 
-    /** A copy or a migration writes its rows no later than it creates these. */
-    private static final String FIRST_NEW_ROW =
+    /** With an index, each maximum is one lookup. Without one, a single scan finds them all. */
+    private static final String STORED =
             """
-            SELECT %1$s FROM %2$s
-            WHERE %1$s BETWEEN %3$s AND %4$s AND age(xmin) < (
-                SELECT min(a) FROM (VALUES (%5$s), (%6$s), ((
-                    SELECT age(xmin) FROM pg_catalog.pg_database WHERE datname = current_database()))) v (a)
-                WHERE a >= 0)
-            ORDER BY 1 LIMIT 1""";
-
-    /**
-     * Whether this server has inserted into a table. Its statistics lag by seconds, and the last
-     * checkpoint covers those. Recovery leaves {@code log_cnt} at 0.
-     */
-    private static final String HAS_INSERTED =
-            """
-            SELECT EXISTS (SELECT FROM (SELECT relid FROM pg_partition_tree(%1$s) UNION SELECT %1$s) t
-                           WHERE pg_stat_get_tuples_inserted(relid) > 0)
-                OR (SELECT log_cnt > 0 FROM %2$s) AND EXISTS (
-                    SELECT FROM %3$s WHERE %4$s BETWEEN %5$s AND %6$s AND age(xmin) <= (
-                        SELECT age(split_part(next_xid, ':', 2)::xid) FROM pg_control_checkpoint()))""";
+            SELECT CASE WHEN EXISTS (
+                       SELECT FROM pg_catalog.pg_index
+                       JOIN pg_catalog.pg_attribute ON attrelid = indrelid AND attnum = indkey[0]
+                       WHERE indrelid = %s::regclass AND attname = %s AND indpred IS NULL)
+                   THEN ARRAY[%s] ELSE (SELECT ARRAY[%s] FROM %s) END""";
 
     /** A change of a parent's default reaches its partitions and children. */
     private static final String RESERVED =
@@ -87,110 +72,84 @@ final class Queries {
     private Queries() {}
 
     /** Reads the position first, so that settings that have not changed since belong to it. */
-    static Holding holding(Statement statement, Member member) throws SQLException {
+    static Query<Holding> holding(Member member) {
         LocalSequence sequence = member.sequence();
-        if (!member.exists()) {
-            return new Holding(
-                    member,
-                    new Settings(1, new Span(1, sequence.maxValue()), 1, false, null),
-                    new Position(1, false),
-                    false,
-                    Database.one(
-                            statement, "SELECT now()", row -> row.getTimestamp(1).toInstant()));
+        String sql =
+                member.exists()
+                        ? "SELECT last_value, is_called FROM %s WHERE tableoid = %s; "
+                                        .formatted(sequence.sql(), sequence.oid())
+                                + SETTINGS.formatted(AGE.formatted(sequence.oid()), sequence.oid())
+                        : "SELECT 1, false; SELECT 1, 1, %s, 1, false, NULL, now(), false"
+                                .formatted(sequence.maxValue());
+        return new Query<>(sql, null, results -> holding(member, results));
+    }
+
+    private static Holding holding(Member member, Results results) throws SQLException {
+        ResultSet row = results.next();
+        Position position = new Position(row.getLong(1), row.getBoolean(2));
+        row = results.next();
+        Settings settings =
+                new Settings(
+                        row.getLong(1),
+                        new Span(row.getLong(2), row.getLong(3)),
+                        row.getLong(4),
+                        row.getBoolean(5),
+                        row.getString(6));
+        return new Holding(
+                member, settings, position, row.getBoolean(8), row.getTimestamp(7).toInstant());
+    }
+
+    static Query<Stored> stored(Site site, LocalColumn column, List<Span> ranges) {
+        StringJoiner lookups = new StringJoiner(", ");
+        StringJoiner filters = new StringJoiner(", ");
+        List<String> conditions = new ArrayList<>(List.of("true"));
+        ranges.forEach(
+                range ->
+                        conditions.add(
+                                "%s BETWEEN %s AND %s"
+                                        .formatted(column.sql(), range.first(), range.last())));
+        String id = "least(coalesce(%s, 0), " + Long.MAX_VALUE + ")::bigint";
+        for (String condition : conditions) {
+            lookups.add(
+                    id.formatted(
+                            "(SELECT max(%s) FROM %s WHERE %s)"
+                                    .formatted(column.sql(), column.tableSql(), condition)));
+            filters.add(
+                    id.formatted("max(%s) FILTER (WHERE %s)".formatted(column.sql(), condition)));
         }
-        Position position =
-                Database.one(
-                        statement,
-                        "SELECT last_value, is_called FROM %s WHERE tableoid = %s"
-                                .formatted(sequence.sql(), sequence.oid()),
-                        row -> new Position(row.getLong(1), row.getBoolean(2)));
-        return Database.one(
-                statement,
-                SETTINGS.formatted(AGE.formatted(sequence.oid()), sequence.oid()),
-                row -> {
-                    Settings settings =
-                            new Settings(
-                                    row.getLong(1),
-                                    new Span(row.getLong(2), row.getLong(3)),
-                                    row.getLong(4),
-                                    row.getBoolean(5),
-                                    row.getString(6));
-                    Instant now = row.getTimestamp(7).toInstant();
-                    return new Holding(member, settings, position, row.getBoolean(8), now);
+        return new Query<>(
+                STORED.formatted(
+                        postgresLiteral(column.tableSql()),
+                        postgresLiteral(column.name()),
+                        lookups,
+                        filters,
+                        column.tableSql()),
+                column.tableSql(),
+                results -> {
+                    Long[] ids = (Long[]) results.next().getArray(1).getArray();
+                    Map<Span, Long> within = new HashMap<>();
+                    for (int i = 0; i < ranges.size(); i++) {
+                        if (ids[i + 1] > 0) {
+                            within.put(ranges.get(i), ids[i + 1]);
+                        }
+                    }
+                    return new Stored(site, column, ids[0], within);
                 });
     }
 
-    static Stored stored(Statement statement, Site site, LocalColumn column, List<Span> ranges)
-            throws SQLException {
-        String from = " FROM " + column.tableSql();
-        PrimaryCheck.requireAllRows(statement.getConnection(), "SELECT 1" + from);
-        String max =
-                "SELECT least(coalesce(max(%s), 0), %s)".formatted(column.sql(), Long.MAX_VALUE);
-        String query =
-                ranges.stream()
-                        .map(
-                                range ->
-                                        ", (%s%s WHERE %s BETWEEN %s AND %s)"
-                                                .formatted(
-                                                        max,
-                                                        from,
-                                                        column.sql(),
-                                                        range.first(),
-                                                        range.last()))
-                        .collect(
-                                Collectors.joining(
-                                        "", "SELECT unnest(ARRAY[(" + max + from + ")", "])"));
-        List<Long> ids = Database.all(statement, query, row -> row.getLong(1));
-        Map<Span, Long> within = new HashMap<>();
-        for (int i = 0; i < ranges.size(); i++) {
-            if (ids.get(i + 1) > 0) {
-                within.put(ranges.get(i), ids.get(i + 1));
-            }
+    /** Whether one of these sequences has passed the middle of its range. It yields to any lock. */
+    static boolean hasPassedHalf(Statement statement, List<Holding> holdings) throws SQLException {
+        StringJoiner query = new StringJoiner(" UNION ALL ", "SELECT EXISTS (", ")");
+        for (Holding holding : holdings) {
+            Span bounds = holding.settings().bounds();
+            query.add(
+                    "SELECT FROM %s WHERE last_value > %s"
+                            .formatted(
+                                    holding.member().sequence().sql(),
+                                    bounds.first() + bounds.size() / 2));
         }
-        return new Stored(site, column, ids.get(0), within);
-    }
-
-    /** Returns the least id that a sequence has issued since its creation or its copy. */
-    static Optional<Long> firstIssued(Statement statement, Holding holding) throws SQLException {
-        Member member = holding.member();
-        RangeRecord record = holding.record();
-        boolean hasSameFiles = record != null && record.databaseOid() == member.site().oid();
-        long least = leastId(holding);
-        long reach = holding.reach(holding.position());
-        List<Long> firsts = new ArrayList<>();
-        for (LocalColumn column : member.columns()) {
-            String table = postgresLiteral(column.tableSql()) + "::regclass";
-            String hasInserted =
-                    HAS_INSERTED.formatted(
-                            table,
-                            member.sequence().sql(),
-                            column.tableSql(),
-                            column.sql(),
-                            least,
-                            reach);
-            if (hasSameFiles && !Database.one(statement, hasInserted, row -> row.getBoolean(1))) {
-                continue;
-            }
-            String indexes = "SELECT indexrelid FROM pg_catalog.pg_index WHERE indrelid = " + table;
-            String query =
-                    FIRST_NEW_ROW.formatted(
-                            column.sql(),
-                            column.tableSql(),
-                            least,
-                            reach,
-                            AGE.formatted(member.sequence().oid()),
-                            AGE.formatted(indexes));
-            firsts.addAll(Database.all(statement, query, row -> row.getLong(1)));
-        }
-        return firsts.stream().min(Comparator.naturalOrder());
-    }
-
-    /** Returns the least id that a sequence can have issued with its present bounds. */
-    static long leastId(Holding holding) {
-        Span range = holding.claim();
-        return range != null && holding.isInside()
-                ? range.first()
-                : holding.settings().bounds().first();
+        statement.execute("SET LOCAL lock_timeout = 50");
+        return Database.one(statement, query.toString(), row -> row.getBoolean(1));
     }
 
     /** Returns the columns that draw from {@code id_reserve.sql}, with the cluster's sequences. */

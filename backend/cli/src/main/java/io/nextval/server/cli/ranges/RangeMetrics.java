@@ -22,6 +22,7 @@ final class RangeMetrics {
     private long moves;
     private long repairs;
     private long lastRepair;
+    private long lastExhausted;
     private long lastRound = Instant.now().getEpochSecond();
 
     synchronized void repaired() {
@@ -42,6 +43,7 @@ final class RangeMetrics {
         }
         hasCluster = round.hasCluster();
         moves += round.moves();
+        lastExhausted = round.hasExhausted() ? lastRound : lastExhausted;
         sizes.clear();
         left.clear();
         used.clear();
@@ -88,6 +90,11 @@ final class RangeMetrics {
         add(page, "moves_total", "The ranges that this process has given", moves);
         add(page, "repairs_total", "This process's reports of repeated ids", repairs);
         add(page, "repair_timestamp_seconds", "The time of the last such report, or 0", lastRepair);
+        add(
+                page,
+                "exhausted_timestamp_seconds",
+                "When a range was last found at its end, or 0",
+                lastExhausted);
         add(page, "round_timestamp_seconds", "The end of the last round, or the start", lastRound);
         return page.toString();
     }

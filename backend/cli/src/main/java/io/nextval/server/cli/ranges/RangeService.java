@@ -29,8 +29,11 @@ public final class RangeService {
     /** Between two readings of the id columns, only the sequences are read. */
     private static final Duration FULL_READING = Duration.ofMinutes(5);
 
+    private static final long POLL_MILLIS = 1_000;
+
     private final Supplier<List<IdSection>> files;
     private final Supplier<Connection> connector;
+    private final @Nullable Duration delayMax;
     private final Shutdown shutdown;
     private final RangeMetrics metrics = new RangeMetrics();
     private final Map<QualifiedName, Reading> readings = new HashMap<>();
@@ -46,7 +49,11 @@ public final class RangeService {
      *     fail with a {@link StartupException}.
      */
     public RangeService(
-            Supplier<List<IdSection>> files, Supplier<Connection> connector, Shutdown shutdown) {
+            Supplier<List<IdSection>> files,
+            Supplier<Connection> connector,
+            @Nullable Duration delayMax,
+            Shutdown shutdown) {
+        this.delayMax = delayMax;
         this.files = files;
         this.connector = connector;
         this.shutdown = shutdown;
@@ -65,17 +72,16 @@ public final class RangeService {
             if (port != null) {
                 LOG.info("health and metrics are at http://{}", port.address());
             }
-            do {
-                round();
-            } while (!shutdown.awaitMillis(interval.toMillis()));
+            while (!shutdown.hasBegun()) {
+                round(interval);
+            }
         }
         LOG.info("stopped");
     }
 
-    private void round() {
+    private void round(Duration interval) {
         Set<String> found = new LinkedHashSet<>();
         Set<String> reported = new LinkedHashSet<>();
-        Round ended = null;
         try {
             sections = files.get();
         } catch (StartupException e) {
@@ -85,19 +91,36 @@ public final class RangeService {
                 Round round =
                         new Round(
                                 Mode.WATCH,
+                                delayMax,
                                 sections,
                                 cluster,
                                 change -> LOG.info("{}", change),
                                 text -> report(text, reported))) {
             visit(round);
             found.addAll(round.findings());
-            ended = round;
+            end(round, found, reported);
+            pause(round, interval);
         } catch (StartupException | SQLException e) {
             if (problems == null && e instanceof StartupException wrong) {
                 throw wrong;
             }
             found.add(String.valueOf(e.getMessage()));
+            end(null, found, reported);
+            shutdown.awaitMillis(interval.toMillis());
         }
+    }
+
+    /** A bulk load can use the second half of a range within one interval. */
+    private void pause(Round round, Duration interval) {
+        long end = System.nanoTime() + interval.toNanos();
+        while (!shutdown.awaitMillis(Math.min(POLL_MILLIS, interval.toMillis()))) {
+            if (System.nanoTime() - end >= 0 || round.isMoveDue()) {
+                return;
+            }
+        }
+    }
+
+    private void end(@Nullable Round ended, Set<String> found, Set<String> reported) {
         Set<String> before = problems;
         found.stream()
                 .filter(problem -> before == null || !before.contains(problem))
@@ -130,12 +153,7 @@ public final class RangeService {
             lastFullReading = System.nanoTime();
             readings.clear();
         }
-        for (QualifiedName name : round.members().groups().keySet()) {
-            Reading earlier = readings.get(name);
-            if (!shutdown.hasBegun() && (earlier == null || !round.confirm(earlier))) {
-                round.visit(name, 0);
-            }
-        }
+        round.visitAll(Map.of(), readings);
         readings.clear();
         round.results().stream()
                 .filter(result -> result.reading().cluster() != null)

@@ -6,6 +6,7 @@ import io.nextval.server.cli.ranges.Members.Group;
 import io.nextval.server.cli.ranges.Reading.Issuer;
 import io.nextval.server.cli.ranges.Reading.Stored;
 import io.nextval.sql.model.QualifiedName;
+import io.nextval.wire.optimizers.RangeMark;
 
 import org.jspecify.annotations.Nullable;
 
@@ -16,21 +17,38 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 
-/** Takes one {@link Reading}, while applications insert and other runs move. One thread. */
+/**
+ * Takes one {@link Reading}, while applications insert and other runs move. The order matters: a
+ * position is read after the ids that it must be above, and the cluster's after the ranges, but its
+ * mark before them. One thread.
+ */
 final class Reader {
     private final List<Database> databases;
     private final QualifiedName name;
     private final Group group;
+    private final @Nullable RangeMark mark;
+    private final List<Holding> before = new ArrayList<>();
+    private final List<Stored> stored = new ArrayList<>();
+    private final List<Holding> holdings = new ArrayList<>();
     private final List<String> unread = new ArrayList<>();
     private final List<String> findings = new ArrayList<>();
 
-    Reader(List<Database> databases, QualifiedName name, Group group) {
+    /**
+     * @param mark what the cluster has just said of its sequence
+     */
+    Reader(List<Database> databases, QualifiedName name, Group group, @Nullable RangeMark mark) {
         this.databases = databases;
         this.name = name;
         this.group = group;
+        this.mark = mark;
         unread.addAll(group.unread());
+    }
+
+    QualifiedName name() {
+        return name;
     }
 
     /** What could not be read, with the causes. */
@@ -38,33 +56,67 @@ final class Reader {
         return findings;
     }
 
+    /** Reads the sequences and their ids, for {@link #reading}. */
+    static void readAll(List<Reader> readers) {
+        run(readers, (reader, batch) -> reader.add(batch, reader.group.members(), reader.before));
+        run(readers, Reader::addColumns);
+        run(
+                readers,
+                (reader, batch) ->
+                        reader.add(
+                                batch,
+                                reader.before.stream().map(Holding::member).toList(),
+                                reader.holdings));
+    }
+
+    /** Reads only the sequences, for {@link #refreshed}. */
+    static void readPositions(List<Reader> readers) {
+        run(readers, (reader, batch) -> reader.add(batch, reader.group.members(), reader.holdings));
+    }
+
+    private static void run(List<Reader> readers, BiConsumer<Reader, Batch> step) {
+        Batch batch = new Batch();
+        readers.forEach(reader -> step.accept(reader, batch));
+        batch.run();
+    }
+
+    @Nullable RangeMark mark() {
+        return mark;
+    }
+
     /**
-     * Returns null if a sequence was altered meanwhile. The order matters: a position is read after
-     * the ids that it must be above, and the cluster's after the ranges, but its mark before them.
+     * Returns null if a sequence was altered meanwhile.
      *
-     * @throws SQLException only from the cluster
+     * @param issuer what the cluster has said after the databases; null if it does not answer
      */
-    @Nullable Reading read(@Nullable Cluster cluster) throws SQLException {
-        boolean isMarked = cluster != null && cluster.isMarked(name);
-        List<Holding> before = holdings(group.members());
-        List<Stored> stored =
-                stored(before.stream().map(Holding::claim).filter(Objects::nonNull).toList());
-        List<Holding> holdings = holdings(before.stream().map(Holding::member).toList());
+    @Nullable Reading reading(@Nullable Issuer issuer) {
         if (!haveSameSettings(before, holdings)) {
             return null;
         }
-        Issuer issuer = cluster == null ? null : cluster.read(name, isMarked);
         Set<String> holders = databases.stream().map(Database::holder).collect(Collectors.toSet());
-        Reading reading = new Reading(name, issuer, holdings, stored, holders, Map.of(), unread);
-        return reading.with(holdings, strays(reading));
+        return new Reading(name, issuer, holdings, stored, holders, Map.of(), unread);
     }
 
     /** Returns an earlier reading with the current positions; null if more than those differs. */
-    @Nullable Reading refresh(Reading earlier) {
-        List<Holding> holdings = holdings(group.members());
+    @Nullable Reading refreshed(Reading earlier) {
         return unread.equals(earlier.unread()) && haveSameSettings(earlier.holdings(), holdings)
                 ? earlier.with(holdings, earlier.strays())
                 : null;
+    }
+
+    /** Adds the ids that copied and late sequences have issued, which can take long. */
+    Reading withStrays(Reading reading) {
+        Damage damage = new Damage(reading);
+        Map<Member, Long> strays = new HashMap<>();
+        for (Holding holding : reading.holdings()) {
+            if (holding.position().called() && !holding.isHolder() && damage.isStray(holding)) {
+                Long first = new Strays(databases, group, holding).first();
+                if (first != null) {
+                    strays.put(holding.member(), first);
+                }
+            }
+        }
+        return reading.with(reading.holdings(), strays);
     }
 
     private static boolean haveSameSettings(List<Holding> one, List<Holding> other) {
@@ -75,58 +127,45 @@ final class Reader {
         return holdings.stream().collect(Collectors.toMap(Holding::member, Holding::settings));
     }
 
-    private List<Holding> holdings(List<Member> members) {
-        List<Holding> holdings = new ArrayList<>();
+    private void add(Batch batch, List<Member> members, List<Holding> results) {
         for (Member member : members) {
             Database database = databases.get(member.site().index());
-            try {
-                holdings.add(database.read(statement -> Queries.holding(statement, member)));
-            } catch (SQLException e) {
-                failed(
-                        member.toString(),
-                        member.sequence().mayAlter()
-                                ? database.words(e)
-                                : "the user does not own it; connect as its owner, or as a member of that role");
-            }
+            batch.add(
+                    database,
+                    Queries.holding(member),
+                    results::add,
+                    e ->
+                            failed(
+                                    member.toString(),
+                                    member.sequence().mayAlter()
+                                            ? database.words(e)
+                                            : "the user does not own it; connect as its owner, or as a member of that role"));
         }
-        return holdings;
     }
 
-    private List<Stored> stored(List<Span> ranges) {
-        List<Stored> stored = new ArrayList<>();
+    private void addColumns(Batch batch) {
+        List<Span> ranges = before.stream().map(Holding::claim).filter(Objects::nonNull).toList();
         for (Map.Entry<Site, Set<LocalColumn>> each : group.columns().entrySet()) {
-            Site site = each.getKey();
-            Database database = databases.get(site.index());
+            Database database = databases.get(each.getKey().index());
             for (LocalColumn column : each.getValue()) {
-                try {
-                    if (column.isInteger()) {
-                        stored.add(database.read(s -> Queries.stored(s, site, column, ranges)));
-                    }
-                } catch (SQLException e) {
-                    failed(column + " in " + database, database.words(e));
+                if (column.isInteger()) {
+                    batch.add(
+                            database,
+                            Queries.stored(each.getKey(), column, ranges),
+                            stored::add,
+                            e -> failed(column + " in " + database, database.words(e) + remedy(e)));
                 }
             }
         }
-        return stored;
     }
 
-    private Map<Member, Long> strays(Reading reading) {
-        Map<Member, Long> strays = new HashMap<>();
-        for (Holding holding : reading.holdings()) {
-            boolean isCopy = holding.record() != null && !holding.isHolder();
-            if (!holding.position().called() || !(isCopy || reading.isLate(holding))) {
-                continue;
-            }
-            Database database = databases.get(holding.member().site().index());
-            try {
-                database.read(statement -> Queries.firstIssued(statement, holding))
-                        .ifPresent(first -> strays.put(holding.member(), first));
-            } catch (SQLException e) {
-                // Without evidence, all its ids are in doubt.
-                strays.put(holding.member(), Queries.leastId(holding));
-            }
-        }
-        return strays;
+    private static String remedy(SQLException e) {
+        return switch (String.valueOf(e.getSQLState())) {
+            case "57014" -> "; create an index that begins with this column";
+            case "42501" ->
+                    ". Under row-level security, that is a member of the owner's role with BYPASSRLS, or with a policy USING (true)";
+            default -> "";
+        };
     }
 
     private void failed(String what, String why) {

@@ -4,9 +4,11 @@ import io.nextval.server.cli.ids.LocalColumn;
 import io.nextval.server.cli.ranges.Member.Site;
 import io.nextval.sql.model.QualifiedName;
 import io.nextval.sql.model.SequenceDefinition;
+import io.nextval.wire.optimizers.RangeMark;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -32,13 +34,17 @@ record Reading(
      *
      * @param definition null if it does not exist
      * @param last it issues only values above this one
-     * @param isMarked whether it records that it has ranges
+     * @param mark its record that it has ranges; null if it has none
      */
     record Issuer(
             String clusterId,
             @Nullable SequenceDefinition definition,
             long last,
-            boolean isMarked) {}
+            @Nullable RangeMark mark) {
+        boolean isMarked() {
+            return mark != null;
+        }
+    }
 
     /**
      * The ids of a column.
@@ -50,6 +56,18 @@ record Reading(
 
     Reading with(List<Holding> newHoldings, Map<Member, Long> newStrays) {
         return new Reading(name, cluster, newHoldings, stored, holders, newStrays, unread);
+    }
+
+    /**
+     * Returns the mark that the cluster should have. It keeps its own while something is unread.
+     */
+    RangeMark mark() {
+        List<Site> sites = holdings.stream().map(each -> each.member().site()).distinct().toList();
+        return unread.isEmpty()
+                ? new RangeMark(
+                        sites.size(),
+                        sites.stream().map(Site::holder).min(Comparator.naturalOrder()).orElse(""))
+                : RangeMark.UNKNOWN;
     }
 
     /** Whether a sequence without a record has appeared after the first switch. */

@@ -12,10 +12,13 @@ import org.jspecify.annotations.Nullable;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -33,9 +36,11 @@ final class Round implements AutoCloseable {
     private final List<Result> results = new ArrayList<>();
     private final Set<Member> failed = new HashSet<>();
     private final Mode mode;
+    private final @Nullable Duration delayMax;
     private final Members members;
     private @Nullable Cluster cluster;
     private int moves;
+    private boolean hasExhausted;
 
     enum Mode {
         INSPECT,
@@ -55,6 +60,7 @@ final class Round implements AutoCloseable {
      */
     Round(
             Mode mode,
+            @Nullable Duration delayMax,
             List<IdSection> sections,
             @Nullable Connection cluster,
             Consumer<String> changed,
@@ -62,6 +68,7 @@ final class Round implements AutoCloseable {
         sections.forEach(section -> databases.add(new Database(databases.size(), section)));
         this.cluster = cluster == null ? null : new Cluster(cluster);
         this.mode = mode;
+        this.delayMax = delayMax;
         this.changed = changed;
         this.damaged = damaged;
         try {
@@ -71,6 +78,84 @@ final class Round implements AutoCloseable {
             throw e;
         }
         findings.addAll(members.findings());
+        members.groups().forEach(this::checkCluster);
+    }
+
+    /**
+     * Another cluster would give ranges whose ids the right one still issues to programs. Its
+     * successor is marked and above every range, because a restore or a reconcile has put it there.
+     */
+    private void checkCluster(QualifiedName name, Group group) {
+        for (Member member : group.members()) {
+            RangeRecord record = RangeRecord.of(member.sequence().comment());
+            Cluster issuer = cluster;
+            try {
+                if (issuer != null
+                        && record != null
+                        && member.site().holds(record)
+                        && !record.cluster().equals(issuer.id())
+                        && !(issuer.mark(name) != null
+                                && issuer.read(name, null).last() >= record.last())) {
+                    findings.add(
+                            "%s has its range from the cluster %s, and this is %s; correct the URL. If this cluster replaces that one, run nextval reconcile with the id file first"
+                                    .formatted(member, record.cluster(), issuer.id()));
+                    cluster = null;
+                }
+            } catch (SQLException e) {
+                clusterFailed(name, e);
+                cluster = null;
+            }
+        }
+    }
+
+    /**
+     * Visits all sequences. It reads them together, and then each one that requires something.
+     *
+     * @param requests how many ids each database must have left
+     * @param earlier the readings whose stored ids need not be read again
+     */
+    void visitAll(Map<QualifiedName, Long> requests, Map<QualifiedName, Reading> earlier) {
+        Set<QualifiedName> open = new LinkedHashSet<>(members.groups().keySet());
+        List<Reader> known =
+                open.stream()
+                        .filter(earlier::containsKey)
+                        .map(name -> new Reader(databases, name, group(name), null))
+                        .toList();
+        Reader.readPositions(known);
+        for (Reader reader : known) {
+            if (requiresNothing(
+                    reader,
+                    reader.refreshed(Objects.requireNonNull(earlier.get(reader.name()))),
+                    0)) {
+                open.remove(reader.name());
+            }
+        }
+        List<Reader> readers =
+                open.stream()
+                        .filter(name -> !group(name).members().isEmpty())
+                        .map(name -> reader(name, group(name)))
+                        .toList();
+        Reader.readAll(readers);
+        for (Reader reader : readers) {
+            if (requiresNothing(
+                    reader, reading(reader), requests.getOrDefault(reader.name(), 0L))) {
+                open.remove(reader.name());
+            }
+        }
+        open.forEach(name -> visit(name, requests.getOrDefault(name, 0L)));
+        List<QualifiedName> order = List.copyOf(members.groups().keySet());
+        results.sort(Comparator.comparing(result -> order.indexOf(result.reading().name())));
+    }
+
+    private boolean requiresNothing(Reader reader, @Nullable Reading reading, long requested) {
+        if (reading == null || !reader.findings().isEmpty()) {
+            return false;
+        }
+        Plan plan = Planner.plan(reading, requested, mode == Mode.WATCH);
+        return plan.changesNothing()
+                && plan.findings().isEmpty()
+                && plan.damage().isEmpty()
+                && results.add(new Result(reading, plan));
     }
 
     /**
@@ -78,7 +163,7 @@ final class Round implements AutoCloseable {
      *
      * @param requested how many ids each database must have left; 0 for no request
      */
-    void visit(QualifiedName name, long requested) {
+    private void visit(QualifiedName name, long requested) {
         if (group(name).members().isEmpty()) {
             checkExists(name);
             return;
@@ -92,10 +177,18 @@ final class Round implements AutoCloseable {
             }
             Plan plan = Planner.plan(reading, moved.isEmpty() ? requested : 0, mode == Mode.WATCH);
             plan.damage().forEach(this::reportDamage);
+            for (Holding holding : reading.holdings()) {
+                if (holding.isExhausted()) {
+                    hasExhausted = true;
+                    findings.add(
+                            holding
+                                    + " has reached the end of its range, so inserts may have failed; use --reserve before a bulk load");
+                }
+            }
             if (mode == Mode.INSPECT
                     || plan.changesNothing()
                     || pass == PASSES_MAX
-                    || !apply(name, plan, moved)) {
+                    || !apply(reading, plan, moved)) {
                 findings.addAll(plan.findings());
                 if (pass == PASSES_MAX && !plan.changesNothing()) {
                     findings.add(name + " still needs a change; run the command again");
@@ -111,7 +204,7 @@ final class Round implements AutoCloseable {
         try {
             if (cluster != null
                     && group(name).unread().isEmpty()
-                    && cluster.read(name, false).definition() == null) {
+                    && cluster.read(name, null).definition() == null) {
                 findings.add(
                         "neither a database nor the cluster has the sequence %s; correct the id file"
                                 .formatted(name));
@@ -121,18 +214,34 @@ final class Round implements AutoCloseable {
         }
     }
 
-    /** Reads only the positions, and returns whether an earlier reading still requires nothing. */
-    boolean confirm(Reading earlier) {
-        Reader reader = new Reader(databases, earlier.name(), group(earlier.name()));
-        Reading reading = reader.refresh(earlier);
-        if (reading == null) {
-            return false;
+    /** Whether a range that was in order at its last reading is now half used. Takes one query. */
+    boolean isMoveDue() {
+        for (Database database : databases) {
+            List<Holding> watched =
+                    results.stream()
+                            .flatMap(result -> result.reading().holdings().stream())
+                            .filter(
+                                    each ->
+                                            databases
+                                                    .get(each.member().site().index())
+                                                    .equals(database))
+                            .filter(
+                                    each ->
+                                            each.isConfined()
+                                                    && each.left()
+                                                            > each.settings().bounds().size() / 2)
+                            .toList();
+            try {
+                if (database.keepsConnection()
+                        && !watched.isEmpty()
+                        && database.use(statement -> Queries.hasPassedHalf(statement, watched))) {
+                    return true;
+                }
+            } catch (SQLException e) {
+                // A migration or an outage; the next round finds out which.
+            }
         }
-        Plan plan = Planner.plan(reading, 0, mode == Mode.WATCH);
-        return plan.changesNothing()
-                && plan.findings().isEmpty()
-                && plan.damage().isEmpty()
-                && results.add(new Result(reading, plan));
+        return false;
     }
 
     private Group group(QualifiedName name) {
@@ -146,34 +255,40 @@ final class Round implements AutoCloseable {
             group = new Members(databases).groups().getOrDefault(name, group);
         }
         for (int i = 0; i < READS_MAX; i++) {
-            Reader reader = new Reader(databases, name, group);
-            try {
-                Reading reading = reader.read(cluster);
-                // The move of another run can fail a query once.
-                if (reading != null && (i > 0 || reader.findings().isEmpty())) {
-                    findings.addAll(reader.findings());
-                    return reading;
-                }
-            } catch (SQLException e) {
-                clusterFailed(name, e);
-                if (cluster != null) {
-                    return readWithoutCluster(name, group);
-                }
+            Reader reader = reader(name, group);
+            Reader.readAll(List.of(reader));
+            Reading reading = reading(reader);
+            // The move of another run can fail a query once.
+            if (reading != null && (i > 0 || reader.findings().isEmpty())) {
+                findings.addAll(reader.findings());
+                return reader.withStrays(reading);
             }
         }
         return null;
     }
 
-    private @Nullable Reading readWithoutCluster(QualifiedName name, Group group) {
+    private Reader reader(QualifiedName name, Group group) {
         try {
-            return new Reader(databases, name, group).read(null);
+            return new Reader(databases, name, group, cluster == null ? null : cluster.mark(name));
         } catch (SQLException e) {
-            throw new IllegalStateException(e);
+            clusterFailed(name, e);
+            return new Reader(databases, name, group, null);
+        }
+    }
+
+    private @Nullable Reading reading(Reader reader) {
+        try {
+            return reader.reading(
+                    cluster == null ? null : cluster.read(reader.name(), reader.mark()));
+        } catch (SQLException e) {
+            clusterFailed(reader.name(), e);
+            return reader.reading(null);
         }
     }
 
     /** Returns whether any step was taken or has turned out to be outdated. */
-    private boolean apply(QualifiedName name, Plan plan, Set<Member> moved) {
+    private boolean apply(Reading reading, Plan plan, Set<Member> moved) {
+        QualifiedName name = reading.name();
         boolean hasActed = false;
         if (!plan.announced().isEmpty()) {
             // The cluster's mark must wait for all of them, and their comments are now different.
@@ -181,7 +296,7 @@ final class Round implements AutoCloseable {
                     .allMatch(holding -> attempt(holding, Changes::announce));
         }
         Long floor = plan.floor();
-        if (floor != null && !prepare(name, plan, floor)) {
+        if (floor != null && !prepare(reading, floor)) {
             floor = null;
         }
         for (Move move : plan.moves()) {
@@ -198,16 +313,13 @@ final class Round implements AutoCloseable {
         return hasActed || (floor != null && plan.moves().isEmpty());
     }
 
-    private boolean prepare(QualifiedName name, Plan plan, long floor) {
+    private boolean prepare(Reading reading, long floor) {
+        QualifiedName name = reading.name();
         Cluster issuer = cluster;
         try {
             if (issuer != null) {
                 long increment = group(name).members().get(0).sequence().increment();
-                issuer.prepare(name, Math.max(1, increment), floor);
-                if (plan.moves().isEmpty()) {
-                    changed.accept(
-                            "The cluster's sequence %s continues above %s.".formatted(name, floor));
-                }
+                issuer.prepare(name, Math.max(1, increment), floor, reading.mark());
                 return true;
             }
         } catch (SQLException e) {
@@ -225,7 +337,7 @@ final class Round implements AutoCloseable {
         Database database = databases.get(holding.member().site().index());
         try {
             if (!failed.contains(holding.member())) {
-                step.take(new Changes(database, holding));
+                step.take(new Changes(database, holding, delayMax));
                 return true;
             }
         } catch (SQLException e) {
@@ -246,13 +358,21 @@ final class Round implements AutoCloseable {
             throws SQLException {
         Holding holding = move.holding();
         Span old = holding.claim();
-        if (move.reason() == Reason.HALF_USED
-                && old != null
-                && holding.isConfined()
-                && holding.left() > old.size() / 4
-                && changes.isBeingDumped()) {
-            throw new SQLException(
-                    "pg_dump is running, and a move would spoil its dump; run the command again when it has ended");
+        boolean isRoutine =
+                move.reason() == Reason.HALF_USED
+                        && old != null
+                        && holding.isConfined()
+                        && holding.left() > old.size() / 4;
+        // A dump has the bounds before the position, whose setval fails after a move between them.
+        for (String program :
+                isRoutine
+                        ? List.of("pg_dump", "pg_restore")
+                        : holding.isHolder() ? List.<String>of() : List.of("pg_restore")) {
+            if (changes.isRunning(program)) {
+                throw new SQLException(
+                        program
+                                + " is running, and a move would spoil its result; run the command again when it has ended");
+            }
         }
         changes.awaitLockers();
         Cluster issuer = cluster;
@@ -296,7 +416,10 @@ final class Round implements AutoCloseable {
     private void clusterFailed(QualifiedName name, SQLException e) {
         findings.add(
                 "the cluster has failed for %s: %s (%s)"
-                        .formatted(name, e.getMessage(), e.getSQLState()));
+                        .formatted(
+                                name,
+                                String.valueOf(e.getMessage()).replaceAll("\\s*\\R\\s*", " "),
+                                e.getSQLState()));
         if (String.valueOf(e.getSQLState()).matches("(08|57|40|NV).*")) {
             cluster = null;
         }
@@ -326,6 +449,11 @@ final class Round implements AutoCloseable {
 
     boolean hasCluster() {
         return cluster != null;
+    }
+
+    /** Whether it has found a sequence at the end of its range. */
+    boolean hasExhausted() {
+        return hasExhausted;
     }
 
     boolean hasDamage() {

@@ -12,13 +12,14 @@ import io.nextval.sql.model.QualifiedName;
 import org.jspecify.annotations.Nullable;
 
 import java.sql.Connection;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
 /** Inspects or changes all sequences once, and prints a report. One thread. */
-public record SingleRun(List<IdSection> sections, Streams streams) {
+public record SingleRun(List<IdSection> sections, @Nullable Duration delayMax, Streams streams) {
     private static final List<String> TITLES =
             List.of("sequence", "database", "position", "range", "left", "change");
 
@@ -32,11 +33,9 @@ public record SingleRun(List<IdSection> sections, Streams streams) {
     public boolean run(
             @Nullable Connection cluster, Map<QualifiedName, Long> requests, boolean applies) {
         Round.Mode mode = applies ? Round.Mode.APPLY : Round.Mode.INSPECT;
-        try (Round round = new Round(mode, sections, cluster, this::print, this::printDamage)) {
-            Map<QualifiedName, Long> requested = resolve(requests, round.members());
-            for (QualifiedName name : round.members().groups().keySet()) {
-                round.visit(name, requested.getOrDefault(name, 0L));
-            }
+        try (Round round =
+                new Round(mode, delayMax, sections, cluster, this::print, this::printDamage)) {
+            round.visitAll(resolve(requests, round.members()), Map.of());
             printTable(round.results());
             if (!round.members().unserved().isEmpty()) {
                 print("Not in the id file: " + String.join(", ", round.members().unserved()) + ".");

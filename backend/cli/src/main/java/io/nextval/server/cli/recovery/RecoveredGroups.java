@@ -205,7 +205,7 @@ final class RecoveredGroups {
         writer(group, now).move(last == null ? to.value() : last, last != null || to.ended());
         moves.add(new RecoveryMargin(furthest, !furthest.equals(current), to));
         if (sources.showRanges(RecoveredDocuments.nameOf(now)) && !RangeMark.isIn(now.comment())) {
-            String marked = RangeMark.addTo(now.comment());
+            String marked = RangeMark.UNKNOWN.addTo(now.comment());
             group.apply(
                     new CommentSequenceCommand(group.ticket(), now.schema(), now.name(), marked));
         }

@@ -25,8 +25,10 @@ import java.util.Map;
  * Applies the {@link MarginRule} and the stored ids to the sequences of a recovery.
  *
  * @param ends when the last surviving entry was written, by group
+ * @param checks whether to ask for the margins that the user must choose
  */
-record RecoveredMargins(PositionSources sources, Map<Integer, Instant> ends, Instant now) {
+record RecoveredMargins(
+        PositionSources sources, Map<Integer, Instant> ends, Instant now, boolean checks) {
 
     /**
      * What was decided for one sequence.
@@ -64,7 +66,9 @@ record RecoveredMargins(PositionSources sources, Map<Integer, Instant> ends, Ins
                 hasDocuments
                         ? sources.afterDocuments(name, known)
                         : rule.of(name, known, ids == null ? null : ids.valuesLeft());
-        sources.check(name, sequence.comment(), known, margin, missing);
+        if (checks) {
+            sources.check(name, sequence.comment(), known, margin, missing);
+        }
         // The merge of the documents adds their margin later.
         PositionRule move =
                 new PositionRule(sequence.definition(), hasDocuments ? 0 : margin.values());

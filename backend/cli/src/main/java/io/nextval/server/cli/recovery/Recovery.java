@@ -99,7 +99,7 @@ public final class Recovery {
                         older,
                         history,
                         survivor,
-                        new RecoveredMargins(used, ends, Instant.now()),
+                        new RecoveredMargins(used, ends, Instant.now(), !others.isEmpty()),
                         changes);
     }
 

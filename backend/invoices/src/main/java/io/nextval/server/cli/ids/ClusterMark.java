@@ -21,24 +21,27 @@ public final class ClusterMark {
 
     /**
      * Records that a sequence has ranges. Call it before each draw of a range; it changes nothing
-     * the second time. Only the first call requires the sequence's owner.
+     * the second time. Only a change requires the sequence's owner.
      *
      * <p>A database uses each value as one id, so this also claims the optimizer {@code none}. The
      * cluster then refuses the optimizers that multiply a value, whose ids could lie in a range.
      *
+     * @param mark replaces an earlier one, unless it is unknown
      * @throws SQLException 23P01 if the sequence is used with such an optimizer
      */
-    public static void set(Connection cluster, QualifiedName name) throws SQLException {
+    public static void set(Connection cluster, QualifiedName name, RangeMark mark)
+            throws SQLException {
         try (Statement statement = cluster.createStatement()) {
             statement.execute(
                     "ALTER SEQUENCE %s ADD OPTIMIZER '%s'"
                             .formatted(name.toSql(), IdOptimizer.NONE));
             String comment = comment(cluster, name);
-            if (!RangeMark.isIn(comment)) {
+            String marked =
+                    mark.equals(RangeMark.UNKNOWN) ? mark.addTo(comment) : mark.replaceIn(comment);
+            if (!marked.equals(comment)) {
                 statement.execute(
                         "COMMENT ON SEQUENCE %s IS %s"
-                                .formatted(
-                                        name.toSql(), SqlQuotes.literal(RangeMark.addTo(comment))));
+                                .formatted(name.toSql(), SqlQuotes.literal(marked)));
             }
         }
     }
@@ -48,13 +51,19 @@ public final class ClusterMark {
         return RangeMark.isIn(comment(cluster, name));
     }
 
+    /** Returns null if the sequence has no mark, or does not exist. */
+    public static @Nullable RangeMark of(Connection cluster, QualifiedName name)
+            throws SQLException {
+        return RangeMark.of(comment(cluster, name));
+    }
+
     /** Returns the sequences that have the mark. */
     public static List<QualifiedName> all(Connection cluster) throws SQLException {
         List<QualifiedName> marked = new ArrayList<>();
         try (PreparedStatement query =
                 cluster.prepareStatement(
                         "SELECT schema, name, comment FROM nextval.sequences WHERE comment LIKE ?")) {
-            query.setString(1, '%' + RangeMark.addTo(null) + '%');
+            query.setString(1, '%' + RangeMark.START + '%');
             try (ResultSet row = query.executeQuery()) {
                 while (row.next()) {
                     if (RangeMark.isIn(row.getString(3))) {

@@ -3,12 +3,17 @@ package io.nextval.server.cli.ids;
 import io.nextval.server.cli.ids.ResolvedFile.Served;
 import io.nextval.server.cli.tables.SettingsFile.Line;
 import io.nextval.sql.model.QualifiedName;
+import io.nextval.wire.optimizers.RangeMark;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -34,7 +39,8 @@ final class HeldRanges {
     /**
      * The end of one range.
      *
-     * @param limit the narrowest foreign key, which the margin must not outgrow
+     * @param limit the narrowest foreign key, or the sequence's type, which the margin must not
+     *     outgrow
      * @param holder the database's sequence, for a report
      * @param line that of the database
      */
@@ -43,6 +49,8 @@ final class HeldRanges {
     private final Map<QualifiedName, List<End>> ends = new LinkedHashMap<>();
     private final Map<QualifiedName, Long> increments = new LinkedHashMap<>();
     private final UnaryOperator<QualifiedName> newName;
+    private final Set<String> holders = new HashSet<>();
+    private int databases;
 
     /**
      * @param newName gives the name that a record's sequence has after the user's changes
@@ -52,6 +60,13 @@ final class HeldRanges {
     }
 
     void add(IdSection section, ResolvedFile file) {
+        List<RangeRecord> records =
+                file.sequences().stream()
+                        .map(each -> RangeRecord.of(each.comment()))
+                        .filter(Objects::nonNull)
+                        .toList();
+        records.forEach(record -> holders.add(record.holder()));
+        databases += records.isEmpty() ? 0 : 1;
         for (LocalSequence sequence : file.others()) {
             RangeRecord record = RangeRecord.of(sequence.comment());
             if (record != null) {
@@ -91,7 +106,7 @@ final class HeldRanges {
                                 references.stream()
                                         .filter(LocalColumn::isInteger)
                                         .map(LocalColumn::range),
-                                Stream.of(ColumnRange.of(holder, "bigint")))
+                                Stream.of(ColumnRange.of(holder, sequence.type())))
                         .min(Comparator.comparing(ColumnRange::greatest))
                         .orElseThrow();
         return new End(last, isRecorded, narrowest, holder, section.line());
@@ -102,6 +117,22 @@ final class HeldRanges {
         if (!known.contains(end)) {
             known.add(end);
         }
+    }
+
+    /** Returns the cluster's sequence that has given a sequence its range; null if it has none. */
+    @Nullable QualifiedName issuer(LocalSequence sequence) {
+        RangeRecord record = RangeRecord.of(sequence.comment());
+        return record == null ? null : newName.apply(record.sequence());
+    }
+
+    /**
+     * Whether the files have as many databases as the cluster has recorded. If none has a range of
+     * the sequence, as after the drop of its table, they must be recognized by their other ranges.
+     */
+    boolean cover(QualifiedName name, RangeMark mark) {
+        return isRecorded(name)
+                ? of(name, true).stream().map(End::line).distinct().count() >= mark.databases()
+                : holders.contains(mark.holder()) && databases >= mark.databases();
     }
 
     /** The sequences of which some database has a record. */

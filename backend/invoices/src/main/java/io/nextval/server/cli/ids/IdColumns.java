@@ -78,6 +78,10 @@ public final class IdColumns {
                                 .map(column -> new IdFile.Column(ColumnName.of(column), pattern))
                                 .toList();
                 add(served.clusterName(), new Entry(pattern, database, columns));
+                QualifiedName issuer = ranges.issuer(served.sequence());
+                if (issuer != null && !issuer.equals(served.clusterName())) {
+                    add(issuer, new Entry(pattern, database, columns)); // after a rename
+                }
             }
         }
     }
@@ -105,6 +109,11 @@ public final class IdColumns {
     /** Whether a database has the record of a range of this sequence. */
     public boolean hasRanges(QualifiedName name) {
         return ranges.isRecorded(name);
+    }
+
+    /** Whether the files show every database that the mark of a sequence counts. */
+    public boolean cover(QualifiedName name, RangeMark mark) {
+        return ranges.cover(name, mark);
     }
 
     /**

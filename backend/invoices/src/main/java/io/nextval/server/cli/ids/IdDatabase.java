@@ -75,8 +75,8 @@ final class IdDatabase {
     }
 
     /**
-     * Reads the sequences of this database's section; null if the database is not a PostgreSQL that
-     * can hold ranges. Any such database may hold one, so it must be reachable.
+     * Reads the sequences of this database's section; null if the database has no pattern and no
+     * range. Any PostgreSQL may hold one, so it must be reachable.
      */
     @Nullable ResolvedFile resolve(IdSection section) throws IOException {
         SettingsFile.Line pattern = section.patternLine();
@@ -95,6 +95,9 @@ final class IdDatabase {
                 return null;
             }
             connection.setAutoCommit(false);
+            if (pattern == null && RangeRecord.readAll(connection).isEmpty()) {
+                return null; // Reading the defaults of all tables would wait for their locks.
+            }
             ResolvedFile file = section.resolve(connection);
             // Lost rows excuse no standby here: its primary may be using a later range.
             if (file.sequences().stream().anyMatch(each -> RangeRecord.of(each.comment()) != null)

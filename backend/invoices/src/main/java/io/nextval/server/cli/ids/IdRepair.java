@@ -10,6 +10,7 @@ import io.nextval.sql.statement.AdvanceCounters;
 import io.nextval.sql.statement.CreateSchema;
 import io.nextval.sql.statement.CreateSequence;
 import io.nextval.wire.optimizers.IdOptimizer;
+import io.nextval.wire.optimizers.RangeMark;
 
 import org.jspecify.annotations.Nullable;
 
@@ -147,7 +148,7 @@ public final class IdRepair {
             advance(move);
         }
         if (ids.hasRanges(move.name()) && !ClusterMark.isSet(cluster, move.name())) {
-            ClusterMark.set(cluster, move.name());
+            ClusterMark.set(cluster, move.name(), RangeMark.UNKNOWN);
         }
     }
 

@@ -59,6 +59,11 @@ public final class IdSection {
         return patterns != null && patterns.select(sequence);
     }
 
+    /** Returns the exclusions without a wildcard, and whether each matches in the database. */
+    public Map<String, Boolean> exclusions(ResolvedFile file) {
+        return patterns == null ? Map.of() : patterns.matches(file.sequences());
+    }
+
     /**
      * Finds the sequences of a PostgreSQL database that this section stands for. It only reads the
      * catalog, within the connection's transaction if there is one.

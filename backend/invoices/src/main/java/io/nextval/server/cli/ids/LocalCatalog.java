@@ -16,7 +16,7 @@ import java.util.Map;
 
 /**
  * The sequences and foreign keys of a PostgreSQL database. Reading them needs no privilege, and
- * locks no sequence.
+ * locks no sequence, but waits for a table that a migration has locked.
  *
  * @param foreignKeys for each column, those that refer to it
  */

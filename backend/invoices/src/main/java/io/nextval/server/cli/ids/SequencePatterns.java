@@ -4,7 +4,9 @@ import io.nextval.server.cli.tables.SettingsFile.Line;
 import io.nextval.server.text.NameFilter;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
@@ -14,13 +16,15 @@ import java.util.regex.Pattern;
  *
  * @param line the first line of {@code sequences}
  */
-record SequencePatterns(Line line, NameFilter included, Predicate<String> excluded) {
+record SequencePatterns(
+        Line line, NameFilter included, List<String> exclusions, Predicate<String> excluded) {
     private static final Pattern GLOB = Pattern.compile("[^\\s.\"'`]++(\\.[^\\s.\"'`]++)?");
 
     static SequencePatterns of(List<Line> includes, List<Line> excludes) {
         return new SequencePatterns(
                 includes.get(0),
                 new NameFilter(globs(includes), List.of()),
+                globs(excludes),
                 new NameFilter(List.of(), globs(excludes)).negate());
     }
 
@@ -40,15 +44,32 @@ record SequencePatterns(Line line, NameFilter included, Predicate<String> exclud
     }
 
     boolean select(LocalSequence sequence) {
-        LocalColumn owner = sequence.owner();
-        if (owner == null) {
-            return false;
+        List<String> names = names(sequence);
+        return names.stream().anyMatch(included) && names.stream().noneMatch(excluded);
+    }
+
+    /** Returns the exclusions that name one table, and whether each matches a sequence. */
+    Map<String, Boolean> matches(List<LocalSequence> sequences) {
+        Map<String, Boolean> matches = new HashMap<>();
+        for (String glob : exclusions) {
+            NameFilter filter = new NameFilter(List.of(glob), List.of());
+            String name = glob.replaceFirst("^\\*\\.", "");
+            if (!name.contains("*") && !name.contains("?")) {
+                matches.put(
+                        name,
+                        sequences.stream().flatMap(each -> names(each).stream()).anyMatch(filter));
+            }
         }
-        // A sequence is always in the schema of the table that owns it.
-        List<String> names =
-                List.of(
+        return matches;
+    }
+
+    /** A sequence is always in the schema of the table that owns it. */
+    private static List<String> names(LocalSequence sequence) {
+        LocalColumn owner = sequence.owner();
+        return owner == null
+                ? List.of()
+                : List.of(
                         owner.schema() + '.' + sequence.name().name(),
                         owner.schema() + '.' + owner.table());
-        return names.stream().anyMatch(included) && names.stream().noneMatch(excluded);
     }
 }

@@ -319,6 +319,9 @@ final class Faults {
         Sequencer.succeed(restore.toArray(String[]::new));
         if (withTheFile) {
             drawDirectly();
+        } else {
+            assertThat(sequencer.tryApply().err()).contains("run nextval reconcile");
+            Sequencer.succeed("reconcile", sequencer.url(), sequencer.idFileOption());
         }
         useAllRangesOf(missed.table);
     }

@@ -141,7 +141,7 @@ public final class MissingMargins {
         List<String> lines = new ArrayList<>();
         if (!withRanges.isEmpty()) {
             lines.add(
-                    "databases hold ranges of these sequences, and it is unknown where the newest ones end. Add --id-file with the file of nextval ranges, which must list every database. If no database records a range any longer, add the following options instead, each with more values than all ranges that were given since the last known position.");
+                    "databases hold ranges of these sequences, and it is unknown where the newest ones end. Add --id-file with the file of nextval ranges, which must list every database that held one at the time of the backup. If one of them is gone or unreachable, also give each sequence a margin that exceeds all ranges since the backup:");
             withRanges.forEach(name -> lines.add(line(name.toSql(), "N", "it has ranges")));
             lines.add("See docs/incidents/restore.md#ranges");
         }

@@ -37,7 +37,7 @@ public record PositionSources(
 
     /**
      * Notes a sequence whose margin the user must choose. If it has ranges, a margin for many
-     * sequences does not cover them, and neither does an id file without the record of any.
+     * sequences does not cover them, and neither does an id file that lacks a database.
      */
     public void check(
             QualifiedName name,
@@ -45,11 +45,14 @@ public record PositionSources(
             MarginRule.Known known,
             Margin margin,
             MissingMargins missing) {
-        if (showRanges(name)) {
-            missing.checkRanged(name, known, margin);
-        } else if (RangeMark.isIn(comment) && !margins.chosenFor().containsKey(name)) {
+        RangeMark mark = RangeMark.of(comment);
+        if (mark != null
+                && (ids == null || !ids.cover(name, mark))
+                && !margins.chosenFor().containsKey(name)) {
             missing.addRanged(name);
             return;
+        } else if (showRanges(name)) {
+            missing.checkRanged(name, known, margin);
         }
         missing.check(name, known, margin, idsOf(name) != null);
     }

@@ -140,11 +140,12 @@ public final class OptimizerStatement {
 
     private static @Nullable String withRecords(@Nullable String given, @Nullable String before) {
         List<IdOptimizer> kept = OptimizerList.of(before).optimizers();
+        RangeMark mark = RangeMark.REMOVAL.equals(given) ? null : RangeMark.of(before);
         String listed =
                 kept.isEmpty()
                         ? given
                         : new OptimizerList(OptimizerList.of(given).text(), kept).comment();
-        return RangeMark.isIn(before) ? RangeMark.addTo(listed) : listed;
+        return mark == null ? listed : mark.addTo(listed);
     }
 
     private Outcome inTurn(

@@ -15,6 +15,7 @@ import io.nextval.server.node.Node;
 import io.nextval.server.postgres.SharedPostgres;
 import io.nextval.sql.model.QualifiedName;
 import io.nextval.testkit.FreePorts;
+import io.nextval.wire.optimizers.RangeMark;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 
 import org.junit.jupiter.api.AfterEach;
@@ -91,7 +92,7 @@ final class RangeRestoreIT {
     private static void createMarked(String cluster) throws SQLException {
         execute(cluster, "CREATE SEQUENCE " + ORDERS);
         try (Connection connection = DriverManager.getConnection(cluster)) {
-            ClusterMark.set(connection, NAME);
+            ClusterMark.set(connection, NAME, RangeMark.UNKNOWN);
         }
     }
 
@@ -326,7 +327,7 @@ final class RangeRestoreIT {
         execute(OLD, "CREATE SEQUENCE renamed INCREMENT 50");
         execute(OLD, "COMMENT ON SEQUENCE renamed IS 'It''s ours'");
         try (Connection cluster = DriverManager.getConnection(OLD)) {
-            ClusterMark.set(cluster, new QualifiedName("public", "renamed"));
+            ClusterMark.set(cluster, new QualifiedName("public", "renamed"), RangeMark.UNKNOWN);
         }
         execute(OLD, "ALTER SEQUENCE renamed ADD OPTIMIZER 'pooled 50'");
         String comment = "SELECT comment FROM nextval.sequences";

@@ -2,6 +2,7 @@ package io.nextval.server.cli.ranges;
 
 import static io.nextval.server.cli.ranges.Shop.ORDERS;
 import static io.nextval.server.cli.ranges.Shop.use;
+import static io.nextval.testkit.Sql.execute;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -118,6 +119,42 @@ final class RangeLoadIT {
                             + "/shop?sslmode=disable";
             shop.list("sequences = *", frozen, eu, us);
             assertThat(shop.apply(1)).contains("cannot read", "half of its range was used");
+        }
+    }
+
+    @Test
+    void aMoveYieldsBeforeTheApplicationsOwnTimeout() throws Exception {
+        shop.switchOrders();
+        use(eu, 0.6);
+        execute(eu, "ALTER ROLE app SET lock_timeout = '1s'");
+        try (Inserts slow = new Inserts(eu, INSERT + "; SELECT pg_sleep(1.6)");
+                Inserts quick = new Inserts(eu, INSERT)) {
+            slow.awaitMore();
+            assertThat(shop.apply(1)).contains("--max-delay");
+            quick.awaitMore();
+        }
+    }
+
+    @Test
+    void aLongerDelayGetsPastLongerTransactions() throws Exception {
+        shop.switchOrders();
+        use(eu, 0.6);
+        try (Inserts slow = new Inserts(eu, INSERT + "; SELECT pg_sleep(2.5)")) {
+            slow.awaitMore();
+            assertThat(shop.run(0, "--apply", "--max-delay=10"))
+                    .contains("half of its range was used");
+        }
+    }
+
+    @Test
+    void aCopyWaitsForItsRestore() throws Exception {
+        shop.switchOrders();
+        String copy = shop.create("copy", "eu");
+        shop.list("sequences = *", us, copy);
+        try (Connection restore =
+                DriverManager.getConnection(copy + "&ApplicationName=pg_restore")) {
+            assertThat(shop.apply(1)).contains("pg_restore is running");
+            assertThat(restore.isValid(0)).isTrue();
         }
     }
 }

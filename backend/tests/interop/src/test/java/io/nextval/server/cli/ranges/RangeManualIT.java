@@ -75,6 +75,8 @@ final class RangeManualIT {
             long highest = bounds(us).last();
             assertThat(shell(node, commands.get(3))).contains(Long.toString(highest + 1));
             shell(node, commands.get(4));
+            assertThat(rows(shop.cluster, "SELECT comment FROM nextval.sequences"))
+                    .noneMatch(comment -> comment.contains("has ranges"));
         }
         assertThat(List.of(insert(eu), insert(us))).containsExactly(1_000_000_000L, 1_500_000_000L);
     }

@@ -8,6 +8,9 @@ import static io.nextval.testkit.Sql.rows;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.server.cli.importing.ImportRun;
+import io.nextval.testkit.Sql;
+
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -105,7 +108,8 @@ final class RangeRepairsIT {
         shop.apply(0);
         shop.assertSeparate("early_id_seq", eu, us);
 
-        shop.migrate("CREATE TABLE late (id serial PRIMARY KEY)");
+        shop.migrate(
+                "CREATE TABLE late (id serial PRIMARY KEY, shard text DEFAULT current_database())");
         shop.migrate("INSERT INTO late SELECT FROM generate_series(1, 7)");
         assertThat(shop.run(1)).contains("the ids 1 to 7");
         assertThat(shop.apply(1)).contains("the ids 1 to 7");
@@ -121,9 +125,11 @@ final class RangeRepairsIT {
         long copied = insert(eu);
         String copy = shop.create("copy", "eu");
         shop.list("sequences = *", eu, us, copy);
+        execute(eu, "UPDATE orders SET shard = 'changed'");
         if (hasTraffic) {
             insert(copy);
             insert(copy);
+            execute(copy, "GRANT CONNECT ON DATABASE copy TO PUBLIC");
             assertThat(shop.apply(1))
                     .contains("the ids %s to %s".formatted(copied + 1, copied + 2));
         } else {
@@ -166,8 +172,84 @@ final class RangeRepairsIT {
         shop.switchOrders();
         long highest = bounds(us).last();
         shop.cluster = Shop.CLUSTER + "-replaced";
+        shop.migrate("CREATE TABLE items (id serial)");
+        assertThat(shop.apply(1)).contains("correct the URL");
+        assertThat(rows(shop.cluster, "SELECT name FROM nextval.sequences")).isEmpty();
+
+        assertThat(
+                        ImportRun.command("reconcile", shop.cluster, "--id-file=" + shop.idFile)
+                                .exitCode())
+                .isZero();
         shop.apply(0);
         assertThat(insert(eu)).isGreaterThan(highest);
         shop.assertSeparate(ORDERS, eu, us);
+    }
+
+    @Test
+    void aColumnSharesItsIdsWhateverItsSequenceIsCalled() throws Exception {
+        execute(
+                eu,
+                "CREATE TABLE purchases (id bigserial); ALTER TABLE purchases RENAME TO orders");
+        execute(us, "CREATE TABLE orders (id bigserial)");
+        shop.apply(0);
+        assertThat(bounds(eu, "purchases_id_seq").overlaps(bounds(us))).isFalse();
+    }
+
+    @Test
+    void aMigrationThatFillsATableDifferentlyIsReported() throws Exception {
+        shop.switchOrders();
+        shop.migrate(
+                """
+        CREATE TABLE filled (id serial PRIMARY KEY, shard text);
+        INSERT INTO filled (shard) SELECT current_database() FROM generate_series(1, 5);
+        CREATE TABLE seeded (id serial PRIMARY KEY)""");
+        shop.migrate("INSERT INTO seeded DEFAULT VALUES");
+        assertThat(shop.apply(1))
+                .contains(
+                        "filled_id_seq in "
+                                + eu.replaceFirst("[?].*", "")
+                                + " has issued the ids 1 to 5")
+                .doesNotContain("the ids 1 to 1");
+    }
+
+    @Test
+    void aDroppedSequenceOfTheClusterIsNotCreatedAgain() throws Exception {
+        shop.switchOrders();
+        Shop.empty(shop.cluster);
+        assertThat(shop.apply(1)).contains("was dropped or renamed");
+        assertThat(rows(shop.cluster, "SELECT name FROM nextval.sequences")).isEmpty();
+    }
+
+    @Test
+    void anExclusionThatMatchesNothingStopsAFirstRange() throws Exception {
+        shop.switchOrders();
+        shop.list("sequences = *\nexclude = invoices", eu, us);
+        shop.apply(0);
+        shop.migrate("CREATE TABLE bills (id serial)");
+        assertThat(shop.apply(1)).contains("excludes invoices, which matches no sequence");
+        assertThat(bounds(eu, "bills_id_seq").first()).isOne();
+    }
+
+    @Test
+    void aRestoreNeedsEveryDatabaseButNoDroppedTable() throws Exception {
+        shop.migrate("CREATE TABLE dropped (id serial)");
+        shop.switchOrders();
+        shop.migrate("DROP TABLE dropped; ALTER SEQUENCE orders_id_seq RENAME TO purchases_id_seq");
+        shop.apply(0);
+        String dump = shop.idFile.resolveSibling("dump.sql").toString();
+        assertThat(ImportRun.command("dump", shop.cluster, "-o", dump).exitCode()).isZero();
+        execute(eu, "INSERT INTO orders VALUES (70000000)");
+        String[] restore = {
+            "restore", Shop.CLUSTER + "-restored", "--dump=" + dump, "--id-file=" + shop.idFile
+        };
+
+        shop.list("sequences = *", eu);
+        assertThat(ImportRun.command(restore).err())
+                .contains("nothing was written", "--margin public.orders_id_seq=N");
+
+        shop.list("sequences = *", eu, us);
+        ImportRun run = ImportRun.command(restore);
+        assertThat(run.exitCode()).as("%s", run).isZero();
+        assertThat(Sql.next(restore[1], ORDERS)).isGreaterThan(90_000_000);
     }
 }

@@ -2,6 +2,7 @@ package io.nextval.server.cli.ranges;
 
 import static io.nextval.server.cli.ranges.Shop.bounds;
 import static io.nextval.server.cli.ranges.Shop.insert;
+import static io.nextval.server.cli.ranges.Shop.use;
 import static io.nextval.testkit.Sql.execute;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -107,7 +108,12 @@ final class RangeServiceIT {
                 insert(asia);
                 execute(asia, "INSERT INTO orders VALUES (1900000000)");
                 shop.list("sequences = *", eu, us, asia);
-                expect(prometheus, "NextvalRangedIdsRepeated", "NextvalRangedIdsEnd");
+                use(us, 1 - 1e-9);
+                expect(
+                        prometheus,
+                        "NextvalRangedIdsRepeated",
+                        "NextvalRangedIdsEnd",
+                        "NextvalRangeEnded");
                 assertThat(insert(asia)).isGreaterThan(1_900_000_000);
 
                 service.terminate();
@@ -116,10 +122,36 @@ final class RangeServiceIT {
                 assertThat(run.out() + run.err())
                         .contains("the ids 1 to 1", "is locked by process");
             }
-            expect(prometheus, "NextvalRangedIdsRepeated", "NextvalRangesDown");
+            expect(
+                    prometheus,
+                    "NextvalRangedIdsRepeated",
+                    "NextvalRangeEnded",
+                    "NextvalRangesDown");
         }
         String group = Files.readString(RULES).split("- name: nextval-(ranges|numbering)", -1)[1];
-        assertThat(all("- alert: (\\w+)", group)).as("the alerts that this test fires").hasSize(5);
+        assertThat(all("- alert: (\\w+)", group)).as("the alerts that this test fires").hasSize(6);
+    }
+
+    @Test
+    void aHalfUsedRangeDoesNotWaitForTheNextRound() throws Exception {
+        shop.migrate("CREATE TABLE orders (id serial PRIMARY KEY)");
+        try (ImportProcess service =
+                ImportProcess.startCommand(
+                        directory,
+                        Map.of(),
+                        "ranges",
+                        shop.cluster,
+                        "--id-file=shop.ids",
+                        "--apply",
+                        "--watch",
+                        "--interval=3600",
+                        "--http=" + address)) {
+            eventually(() -> assertThat(get("/health/ready").statusCode()).isEqualTo(200));
+            Span first = bounds(eu);
+            use(eu, 0.6);
+            eventually(() -> assertThat(bounds(eu).first()).isGreaterThan(first.last()));
+            service.terminate();
+        }
     }
 
     /** Starts a Prometheus with the documented job and shorter delays. */

@@ -235,14 +235,24 @@ final class RangesIT {
         shop.switchOrders();
         Span first = bounds(eu);
         use(eu, 0.6);
-        Shop.empty(shop.cluster);
+        execute(shop.cluster, "ALTER SEQUENCE orders_id_seq RESTART");
         execute(shop.superuser("postgres"), "ALTER DATABASE us RENAME TO away");
         shop.apply(1);
         shop.apply(1);
         assertThat(bounds(eu)).isEqualTo(first);
 
         execute(shop.superuser("postgres"), "ALTER DATABASE away RENAME TO us");
-        shop.apply(0);
+        assertThat(shop.apply(1)).contains("was set back");
         assertThat(bounds(eu).first()).isGreaterThan(bounds(us).last());
+    }
+
+    @Test
+    @Tag("nightly")
+    void hiddenRowsAreRefusedWithTheRemedy() throws Exception {
+        shop.migrate(
+                "CREATE TABLE orders (id bigserial); ALTER TABLE orders ENABLE ROW LEVEL SECURITY, FORCE ROW LEVEL SECURITY");
+        assertThat(shop.apply(1)).contains("BYPASSRLS").doesNotContain("NO FORCE");
+        shop.migrate("CREATE POLICY everything ON orders USING (true)");
+        shop.apply(0);
     }
 }

@@ -61,7 +61,8 @@ final class Shop implements AutoCloseable {
 
     /** Gives both databases a table {@code orders} with a range. */
     void switchOrders() throws SQLException {
-        migrate("CREATE TABLE orders (id bigserial PRIMARY KEY)");
+        migrate(
+                "CREATE TABLE orders (id bigserial PRIMARY KEY, shard text DEFAULT current_database())");
         apply(0);
     }
 
