@@ -43,10 +43,7 @@ final class LocalRanges {
                         .formatted(
                                 URLEncoder.encode(sequence.schema(), UTF_8),
                                 URLEncoder.encode(sequence.name(), UTF_8));
-        return comment != null
-                && start >= 0
-                && (comment.startsWith(RECORD + "pending]", start)
-                        || comment.indexOf(source, start) >= 0);
+        return comment != null && start >= 0 && comment.indexOf(source, start) >= 0;
     }
 
     /** See {@link io.nextval.routing.url.GlobalSequences#namesWithRanges}. */

@@ -25,7 +25,8 @@ public record LocalSequence(BigInteger first, BigInteger last) {
     private static final String POSTGRESQL =
             """
             SELECT seqrelid::regclass::text, seqstart, seqincrement,
-                   pg_catalog.has_sequence_privilege(seqrelid, 'SELECT')
+                   pg_catalog.has_sequence_privilege(seqrelid, 'SELECT'),
+                   CASE WHEN pg_catalog.obj_description(seqrelid, 'pg_class') ~ '[[]nextval range: [0-9]' THEN seqmax END
               FROM pg_catalog.pg_sequence
              WHERE seqrelid = pg_catalog.to_regclass(?) AND NOT pg_catalog.pg_is_in_recovery()""";
 
@@ -101,6 +102,10 @@ public record LocalSequence(BigInteger first, BigInteger last) {
             try (ResultSet row = query.executeQuery()) {
                 if (!row.next()) {
                     return null;
+                }
+                if (row.getObject(5) != null) { // It will pass its whole range.
+                    return new LocalSequence(
+                            BigInteger.valueOf(row.getLong(2)), BigInteger.valueOf(row.getLong(5)));
                 }
                 // The function needs only USAGE, but does not show the position after a restart.
                 String position =

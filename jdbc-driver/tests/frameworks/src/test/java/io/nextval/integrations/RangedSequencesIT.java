@@ -106,7 +106,9 @@ final class RangedSequencesIT {
     /** Returns a new URL, because the driver checks and warns once for a URL. */
     private static String wrappingUrl(String listed) {
         urls++;
-        return POSTGRES.wrappedUrl(CLUSTER, listed) + "&ApplicationName=a" + urls;
+        return POSTGRES.wrappedUrl(CLUSTER, listed)
+                + "&nextval.ignoreLocalSequences=&ApplicationName=a"
+                + urls;
     }
 
     private static void store(String listed, Class<?> entity) throws Exception {
@@ -141,6 +143,14 @@ final class RangedSequencesIT {
         assertThatThrownBy(() -> store(IDENTITY, ByIdentity.class))
                 .hasStackTraceContaining("other databases would get the same ids");
         assertThat(warnings).anyMatch(line -> line.startsWith("DUPLICATE NUMBERS"));
+    }
+
+    @Test
+    void aClusterWithinTheRangeIsRefused() throws Exception {
+        Sql.execute(URL, "SELECT setval('%s', %s)".formatted(POOLED, FIRST + 100));
+
+        assertThatThrownBy(() -> store(POOLED, ByLocalSequence.class))
+                .hasStackTraceContaining("would repeat numbers");
     }
 
     @Test
