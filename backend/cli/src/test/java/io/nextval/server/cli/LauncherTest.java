@@ -121,7 +121,7 @@ final class LauncherTest {
                 .isEqualTo(
                         "Try Nextval and run SQL: demo sql"
                                 + " Number invoices: attach number audit"
-                                + " Take over existing sequences: import"
+                                + " Take over existing sequences: ranges import"
                                 + " Run a cluster: server status bench prepare"
                                 + " Back up and restore: dump restore recover reconcile"
                                 + " Other commands: version help");

@@ -313,7 +313,8 @@ final class RecordedCluster implements TransferProtocol.Groups<RuntimeException>
                 new RecoveredMargins(
                         new PositionSources(DocumentSources.NONE, null, MarginRule.exactly(MARGIN)),
                         Map.of(),
-                        Instant.EPOCH),
+                        Instant.EPOCH,
+                        true),
                 new SequenceChanges());
     }
 }
