@@ -2,27 +2,49 @@ package io.nextval.wire.optimizers;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.Collection;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
  * The record that databases hold ranges of a sequence. It follows the owner's text in the
- * sequence's comment, as in {@code Of all shards [has ranges: 2, 9f3a] [optimizers: none]}. A node
- * that does not know it takes it for a part of that text, and can still read the {@link
+ * sequence's comment, as in {@code Of all shards [has ranges: 77b1 9f3a] [optimizers: none]}. A
+ * node that does not know it takes it for a part of that text, and can still read the {@link
  * OptimizerList}.
  *
- * @param databases how many hold a range; 0 if that is unknown
- * @param holder the name that one of them has in the records of its ranges
+ * @param holders the end of the name that each database has in the records of its ranges; empty if
+ *     they are unknown
  */
-public record RangeMark(int databases, String holder) {
-    public static final RangeMark UNKNOWN = new RangeMark(0, "");
+public record RangeMark(List<String> holders) {
+    public static final RangeMark UNKNOWN = new RangeMark(List.of());
     public static final String START = "[has ranges";
 
     /** The comment with which the owner removes the mark. */
     public static final String REMOVAL = "[no ranges]";
 
-    private static final Pattern MARK =
-            Pattern.compile(" ?\\[has ranges(?:: (\\d{1,9}), (\\w+))?]$");
+    private static final Pattern MARK = Pattern.compile(" ?\\[has ranges(?:: ([\\w ]+))?]$");
+    private static final int HOLDER_CHARS = 4;
+
+    /** A comment has a limit. */
+    private static final int HOLDERS_MAX = 100;
+
+    /** Returns the mark for the databases of these names. */
+    public static RangeMark naming(Collection<String> holders) {
+        return new RangeMark(
+                holders.stream()
+                        .map(name -> name.substring(Math.max(0, name.length() - HOLDER_CHARS)))
+                        .distinct()
+                        .sorted()
+                        .limit(HOLDERS_MAX)
+                        .toList());
+    }
+
+    /** Whether each of its databases is among these. */
+    public boolean isCoveredBy(Collection<String> names) {
+        return holders.stream()
+                .allMatch(end -> names.stream().anyMatch(name -> name.endsWith(end)));
+    }
 
     /** Returns null if the comment has none. */
     public static @Nullable RangeMark of(@Nullable String comment) {
@@ -32,7 +54,7 @@ public record RangeMark(int databases, String holder) {
         }
         return mark.group(1) == null
                 ? UNKNOWN
-                : new RangeMark(Integer.parseInt(mark.group(1)), mark.group(2));
+                : new RangeMark(List.of(mark.group(1).split(" ", -1)));
     }
 
     public static boolean isIn(@Nullable String comment) {
@@ -48,7 +70,7 @@ public record RangeMark(int databases, String holder) {
     public String replaceIn(@Nullable String comment) {
         OptimizerList list = OptimizerList.of(comment);
         String text = MARK.matcher(list.text()).replaceFirst("");
-        String mark = START + (databases == 0 ? "" : ": " + databases + ", " + holder) + ']';
+        String mark = START + (holders.isEmpty() ? "" : ": " + String.join(" ", holders)) + ']';
         String marked = text.isEmpty() ? mark : text + ' ' + mark;
         return list.optimizers().isEmpty()
                 ? marked

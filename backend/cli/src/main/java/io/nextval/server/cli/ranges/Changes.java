@@ -98,7 +98,7 @@ record Changes(Database database, Holding holding, @Nullable Duration delayMax) 
 
     /**
      * Restarts the sequence in a range, and returns its last position before that. After a failure,
-     * the range may be in use, so the caller must discard it.
+     * the range may be in use, unless {@link #wasRolledBack}.
      */
     @Nullable Position move(RangeRecord record) throws SQLException {
         Member member = holding.member();
@@ -121,6 +121,11 @@ record Changes(Database database, Holding holding, @Nullable Duration delayMax) 
         member.reserved().forEach(column -> block.append(takeOver(column)));
         Span bounds = new Span(record.first(), record.last()).bounds(holding.increment());
         return run(block + alter(bounds, " RESTART") + comment(record.note()));
+    }
+
+    /** Whether the server has refused a change, so that no commit is in doubt. */
+    static boolean wasRolledBack(SQLException e) {
+        return String.valueOf(e.getSQLState()).matches("(0A|2[235]|42|55|P0)...");
     }
 
     private String takeOver(LocalColumn column) {
@@ -272,15 +277,17 @@ record Changes(Database database, Holding holding, @Nullable Duration delayMax) 
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (a, b) -> a));
     }
 
-    private static SQLException blocked(Map<String, String> lockers) {
+    private SQLException blocked(Map<String, String> lockers) {
         return new SQLException(
-                "it is locked by %s; run the command again when that has ended. If such transactions always overlap, allow a longer --max-delay"
+                "it is locked by %s; run the command again when that has ended. If such transactions always overlap, allow a longer --max-delay than these %s ms, which a timeout of the database or a role can shorten"
                         .formatted(
                                 lockers.isEmpty()
                                         ? "other transactions"
                                         : lockers.values().stream()
                                                 .sorted()
                                                 .limit(3)
-                                                .collect(Collectors.joining(", "))));
+                                                .collect(Collectors.joining(", ")),
+                                stallMillisMax()),
+                "55P03");
     }
 }

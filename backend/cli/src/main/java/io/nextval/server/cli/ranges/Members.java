@@ -24,6 +24,7 @@ final class Members {
     private final Map<Database, Catalog> catalogs = new LinkedHashMap<>();
     private final Map<QualifiedName, Group> groups = new LinkedHashMap<>();
 
+    private final Map<QualifiedName, QualifiedName> renamed = new LinkedHashMap<>();
     private final List<String> findings = new ArrayList<>();
     private final List<Database> down = new ArrayList<>();
     private final Set<String> unserved = new TreeSet<>();
@@ -96,6 +97,9 @@ final class Members {
                         "has a column that draws from %s, and not from %s; use that name in the id file"
                                 .formatted(catalog.source(served), name));
             } else {
+                if (!catalog.isNamed(served) && !name.equals(served.sequence().name())) {
+                    renamed.put(served.sequence().name(), name);
+                }
                 group(name).members().add(member);
                 columns(name, site).addAll(served.columns());
             }
@@ -177,6 +181,11 @@ final class Members {
 
     Map<QualifiedName, Group> groups() {
         return groups;
+    }
+
+    /** The cluster's sequence for each name that differs from it without a line of the id file. */
+    Map<QualifiedName, QualifiedName> renamed() {
+        return renamed;
     }
 
     List<String> findings() {

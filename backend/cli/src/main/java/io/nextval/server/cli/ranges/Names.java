@@ -1,6 +1,5 @@
 package io.nextval.server.cli.ranges;
 
-import io.nextval.server.cli.ids.LocalColumn;
 import io.nextval.server.cli.ids.LocalSequence;
 import io.nextval.server.cli.ids.ResolvedFile.Served;
 import io.nextval.sql.model.QualifiedName;
@@ -55,10 +54,7 @@ final class Names {
     /** Returns null if no database serves a sequence of this name, or of one of its columns. */
     @Nullable QualifiedName of(LocalSequence sequence) {
         List<String> keys = new ArrayList<>(List.of(key(sequence)));
-        LocalColumn owner = sequence.owner();
-        if (owner != null && sequence.filled().contains(owner)) {
-            keys.add(owner.toString());
-        }
+        sequence.filled().forEach(column -> keys.add(column.toString()));
         return keys.stream()
                 .map(this::root)
                 .filter(chosen::containsKey)

@@ -6,7 +6,6 @@ import io.nextval.server.cli.ids.RangeRecord;
 import io.nextval.server.cli.ranges.Plan.Move;
 import io.nextval.server.cli.ranges.Plan.Reason;
 import io.nextval.server.cli.ranges.Reading.Issuer;
-import io.nextval.server.cli.ranges.Reading.Stored;
 import io.nextval.sql.model.SequenceDefinition;
 
 import org.jspecify.annotations.Nullable;
@@ -83,7 +82,7 @@ final class Planner {
             }
         }
         Issuer cluster = reading.cluster();
-        long top = Math.max(top(), cluster == null ? 0 : cluster.last());
+        long top = Math.max(reading.top(), cluster == null ? 0 : cluster.last());
         List<Move> moves = new ArrayList<>();
         Long floor = null;
         if (!due.isEmpty()
@@ -127,7 +126,7 @@ final class Planner {
                     .formatted(holding.settings().bounds().last(), exclude);
         } else if (isMultiplied(holding)) {
             return "its columns have ids up to %s, which it has not issued. If the application multiplies its values, as Hibernate's hilo does, leave it out of the id file; otherwise move it past them with setval"
-                    .formatted(greatestStored());
+                    .formatted(reading.greatestStored());
         }
         return null;
     }
@@ -153,7 +152,7 @@ final class Planner {
                 && reading.unread().isEmpty()
                 && holding.member().sequence().filled().isEmpty()
                 && holding.member().reserved().isEmpty()
-                && greatestStored() > issued;
+                && reading.greatestStored() > issued;
     }
 
     private @Nullable Reason reason(Holding holding) {
@@ -225,7 +224,7 @@ final class Planner {
             // A new one would repeat the values that programs have drawn after the last range.
             return "the cluster's sequence was dropped or renamed; restore it, rename it back, or give its new name in the id file";
         } else if (reading.holdings().stream().anyMatch(each -> !each.member().reserved().isEmpty())
-                && (definition == null || greatestStored() > cluster.last())) {
+                && (definition == null || reading.greatestStored() > cluster.last())) {
             return "this cluster has not issued all ids of its columns, so id_reserve.sql may draw from another one; name that cluster, or run nextval reconcile --id-file if the ids were inserted explicitly";
         } else if (definition != null
                 && (definition.cycle()
@@ -245,14 +244,15 @@ final class Planner {
                 top < Integer.MAX_VALUE
                         && limit > Integer.MAX_VALUE
                         && requested == 0
-                        && due.keySet().stream().anyMatch(each -> each.record() == null);
+                        && (!due.containsValue(Reason.HALF_USED)
+                                || due.keySet().stream().anyMatch(each -> each.record() == null));
         long ceiling = staysSmall ? Integer.MAX_VALUE : limit;
         long share = Sizes.share(top, ceiling, reading.holdings().size());
-        long floor = top();
+        long floor = reading.top();
         for (Holding holding : reading.holdings()) {
             if (!holding.isConfined() && !(holding.isHolder() && holding.isInside())) {
                 // It draws on until its own move, and must not reach a new range by then.
-                long used = Math.max(holding.reach(holding.position()), greatestStored());
+                long used = Math.max(holding.reach(holding.position()), reading.greatestStored());
                 long gap = Math.min(Math.max(Sizes.initial(limit), Sizes.least(holding)), share);
                 floor = Math.max(floor, Sizes.plus(used, gap));
             }
@@ -284,21 +284,6 @@ final class Planner {
                         ? "the ranges would pass 2^31. If the application can hold such ids, run the command with --reserve %s=10000000"
                                 .formatted(reading.name())
                         : "%s ends at %s; widen it".formatted(narrowest.column(), limit));
-    }
-
-    /** Returns the greatest id that a database has, has issued, or may issue from its range. */
-    private long top() {
-        long top = greatestStored();
-        for (Holding holding : reading.holdings()) {
-            Span range = holding.claim();
-            top = Math.max(top, holding.reach(holding.position()));
-            top = Math.max(top, range == null ? 0 : range.last());
-        }
-        return top;
-    }
-
-    private long greatestStored() {
-        return reading.stored().stream().mapToLong(Stored::greatest).reduce(0, Math::max);
     }
 
     private static ColumnRange narrowest(Reading reading) {

@@ -1,6 +1,7 @@
 package io.nextval.server.cli.ranges;
 
 import io.nextval.server.cli.ids.IdSection;
+import io.nextval.server.cli.ids.RangeRecord;
 import io.nextval.server.cli.ranges.Round.Mode;
 import io.nextval.server.cli.service.Shutdown;
 import io.nextval.server.cli.service.StatusPort;
@@ -37,6 +38,7 @@ public final class RangeService {
     private final Shutdown shutdown;
     private final RangeMetrics metrics = new RangeMetrics();
     private final Map<QualifiedName, Reading> readings = new HashMap<>();
+    private final Map<Member, RangeRecord> spares = new HashMap<>();
     private long lastFullReading = System.nanoTime();
     private List<IdSection> sections;
     private Set<String> damage = Set.of();
@@ -92,6 +94,7 @@ public final class RangeService {
                         new Round(
                                 Mode.WATCH,
                                 delayMax,
+                                spares,
                                 sections,
                                 cluster,
                                 change -> LOG.info("{}", change),

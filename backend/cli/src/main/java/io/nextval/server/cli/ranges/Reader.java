@@ -106,10 +106,9 @@ final class Reader {
 
     /** Adds the ids that copied and late sequences have issued, which can take long. */
     Reading withStrays(Reading reading) {
-        Damage damage = new Damage(reading);
         Map<Member, Long> strays = new HashMap<>();
         for (Holding holding : reading.holdings()) {
-            if (holding.position().called() && !holding.isHolder() && damage.isStray(holding)) {
+            if (Strays.isSuspect(reading, holding)) {
                 Long first = new Strays(databases, group, holding).first();
                 if (first != null) {
                     strays.put(holding.member(), first);

@@ -1,6 +1,7 @@
 package io.nextval.server.cli.ranges;
 
 import io.nextval.server.cli.ids.LocalColumn;
+import io.nextval.server.cli.ids.RangeRecord;
 import io.nextval.server.cli.ranges.Member.Site;
 import io.nextval.sql.model.QualifiedName;
 import io.nextval.sql.model.SequenceDefinition;
@@ -8,7 +9,6 @@ import io.nextval.wire.optimizers.RangeMark;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -41,6 +41,13 @@ record Reading(
             @Nullable SequenceDefinition definition,
             long last,
             @Nullable RangeMark mark) {
+        /** Whether it is marked, and its next value lies beyond a range. */
+        boolean isPast(RangeRecord range) {
+            return mark != null
+                    && definition != null
+                    && Sizes.plus(last, definition.increment()) > range.last();
+        }
+
         boolean isMarked() {
             return mark != null;
         }
@@ -62,12 +69,25 @@ record Reading(
      * Returns the mark that the cluster should have. It keeps its own while something is unread.
      */
     RangeMark mark() {
-        List<Site> sites = holdings.stream().map(each -> each.member().site()).distinct().toList();
         return unread.isEmpty()
-                ? new RangeMark(
-                        sites.size(),
-                        sites.stream().map(Site::holder).min(Comparator.naturalOrder()).orElse(""))
+                ? RangeMark.naming(
+                        holdings.stream().map(each -> each.member().site().holder()).toList())
                 : RangeMark.UNKNOWN;
+    }
+
+    /** Returns the greatest id that a database has, has issued, or may issue from its range. */
+    long top() {
+        long top = greatestStored();
+        for (Holding holding : holdings) {
+            Span range = holding.claim();
+            top = Math.max(top, holding.reach(holding.position()));
+            top = Math.max(top, range == null ? 0 : range.last());
+        }
+        return top;
+    }
+
+    long greatestStored() {
+        return stored.stream().mapToLong(Stored::greatest).reduce(0, Math::max);
     }
 
     /** Whether a sequence without a record has appeared after the first switch. */

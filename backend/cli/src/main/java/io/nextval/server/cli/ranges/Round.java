@@ -35,6 +35,7 @@ final class Round implements AutoCloseable {
     private final Set<String> damage = new HashSet<>();
     private final List<Result> results = new ArrayList<>();
     private final Set<Member> failed = new HashSet<>();
+    private final Map<Member, RangeRecord> spares;
     private final Mode mode;
     private final @Nullable Duration delayMax;
     private final Members members;
@@ -54,6 +55,7 @@ final class Round implements AutoCloseable {
     /**
      * Reads the catalogs of the databases.
      *
+     * @param spares the ranges of moves that were rolled back, for the next attempt
      * @param cluster null if it does not answer
      * @param changed told of each change at once, and {@code damaged} of ids that may be in two
      *     databases, before their repair
@@ -61,6 +63,7 @@ final class Round implements AutoCloseable {
     Round(
             Mode mode,
             @Nullable Duration delayMax,
+            Map<Member, RangeRecord> spares,
             List<IdSection> sections,
             @Nullable Connection cluster,
             Consumer<String> changed,
@@ -68,6 +71,7 @@ final class Round implements AutoCloseable {
         sections.forEach(section -> databases.add(new Database(databases.size(), section)));
         this.cluster = cluster == null ? null : new Cluster(cluster);
         this.mode = mode;
+        this.spares = spares;
         this.delayMax = delayMax;
         this.changed = changed;
         this.damaged = damaged;
@@ -79,6 +83,20 @@ final class Round implements AutoCloseable {
         }
         findings.addAll(members.findings());
         members.groups().forEach(this::checkCluster);
+        members.renamed().forEach(this::checkName);
+    }
+
+    /** A table that was rebuilt under another name has brought its own sequence of the cluster. */
+    private void checkName(QualifiedName own, QualifiedName issuer) {
+        try {
+            if (cluster != null && cluster.mark(own) != null) {
+                findings.add(
+                        "%1$s gets its ranges from %2$s, so a program that draws from %1$s on the cluster repeats its ids; name its columns below sequence = %1$s in the id file, or drop that sequence of the cluster"
+                                .formatted(own, issuer));
+            }
+        } catch (SQLException e) {
+            clusterFailed(own, e);
+        }
     }
 
     /**
@@ -94,10 +112,9 @@ final class Round implements AutoCloseable {
                         && record != null
                         && member.site().holds(record)
                         && !record.cluster().equals(issuer.id())
-                        && !(issuer.mark(name) != null
-                                && issuer.read(name, null).last() >= record.last())) {
+                        && !issuer.read(name, issuer.mark(name)).isPast(record)) {
                     findings.add(
-                            "%s has its range from the cluster %s, and this is %s; correct the URL. If this cluster replaces that one, run nextval reconcile with the id file first"
+                            "%s has its range from the cluster %s, and this is %s; correct the URL. If this cluster replaces that one, first restore its backup with the id file, or run nextval reconcile if it has none"
                                     .formatted(member, record.cluster(), issuer.id()));
                     cluster = null;
                 }
@@ -288,7 +305,6 @@ final class Round implements AutoCloseable {
 
     /** Returns whether any step was taken or has turned out to be outdated. */
     private boolean apply(Reading reading, Plan plan, Set<Member> moved) {
-        QualifiedName name = reading.name();
         boolean hasActed = false;
         if (!plan.announced().isEmpty()) {
             // The cluster's mark must wait for all of them, and their comments are now different.
@@ -302,7 +318,8 @@ final class Round implements AutoCloseable {
         for (Move move : plan.moves()) {
             if (floor != null) {
                 long above = floor;
-                hasActed |= attempt(move.holding(), each -> move(name, move, above, each, moved));
+                hasActed |=
+                        attempt(move.holding(), each -> move(reading, move, above, each, moved));
             }
         }
         for (Holding holding : plan.stripped()) {
@@ -354,7 +371,7 @@ final class Round implements AutoCloseable {
         }
     }
 
-    private void move(QualifiedName name, Move move, long floor, Changes changes, Set<Member> moved)
+    private void move(Reading reading, Move move, long floor, Changes changes, Set<Member> moved)
             throws SQLException {
         Holding holding = move.holding();
         Span old = holding.claim();
@@ -375,40 +392,70 @@ final class Round implements AutoCloseable {
             }
         }
         changes.awaitLockers();
-        Cluster issuer = cluster;
-        if (issuer == null) {
-            throw new SQLException("the cluster does not answer");
-        }
-        Span range;
+        RangeRecord record = range(reading, move, floor);
+        Span range = new Span(record.first(), record.last());
+        Position last;
         try {
-            range = issuer.draw(name, move.size(), floor);
+            last = changes.move(record);
         } catch (SQLException e) {
-            clusterFailed(name, e);
-            throw new SQLException("the cluster has issued no range", e);
+            if (Changes.wasRolledBack(e)) {
+                spares.put(holding.member(), record);
+            }
+            throw e;
         }
-        Member.Site site = holding.member().site();
-        Position last =
-                changes.move(
-                        new RangeRecord(
-                                range.first(),
-                                range.last(),
-                                name,
-                                issuer.id(),
-                                site.holder(),
-                                site.oid(),
-                                holding.now()));
         if (last != null || !holding.member().reserved().isEmpty()) {
             moved.add(holding.member());
         }
         if (last != null) {
             moves++;
-            String crossed = move.damageUpTo(last, floor);
+            String crossed = move.damageUpTo(last, Math.min(floor, range.first() - 1));
             if (crossed != null) {
                 reportDamage(crossed);
+            }
+            // The transactions that were open at the reading have now ended.
+            Long first =
+                    Strays.isSuspect(reading, holding)
+                            ? new Strays(databases, group(reading.name()), holding).first()
+                            : null;
+            if (first != null) {
+                reportDamage(
+                        Damage.outside(
+                                holding, new Span(first, holding.reach(holding.position()))));
             }
             changed.accept(
                     "%s has got the range %s, because %s."
                             .formatted(holding, range, move.reason()));
+        }
+    }
+
+    /** Draws a range, unless a failed move has left one that is still above all databases. */
+    private RangeRecord range(Reading reading, Move move, long floor) throws SQLException {
+        Cluster issuer = cluster;
+        if (issuer == null) {
+            throw new SQLException("the cluster does not answer");
+        }
+        QualifiedName name = reading.name();
+        Member member = move.holding().member();
+        RangeRecord spare = spares.remove(member);
+        try {
+            Span range =
+                    spare != null
+                                    && spare.cluster().equals(issuer.id())
+                                    && spare.sequence().equals(name)
+                                    && spare.first() > reading.top()
+                            ? new Span(spare.first(), spare.last())
+                            : issuer.draw(name, move.size(), floor);
+            return new RangeRecord(
+                    range.first(),
+                    range.last(),
+                    name,
+                    issuer.id(),
+                    member.site().holder(),
+                    member.site().oid(),
+                    move.holding().now());
+        } catch (SQLException e) {
+            clusterFailed(name, e);
+            throw new SQLException("the cluster has issued no range", e);
         }
     }
 

@@ -34,7 +34,14 @@ public record SingleRun(List<IdSection> sections, @Nullable Duration delayMax, S
             @Nullable Connection cluster, Map<QualifiedName, Long> requests, boolean applies) {
         Round.Mode mode = applies ? Round.Mode.APPLY : Round.Mode.INSPECT;
         try (Round round =
-                new Round(mode, delayMax, sections, cluster, this::print, this::printDamage)) {
+                new Round(
+                        mode,
+                        delayMax,
+                        new HashMap<>(),
+                        sections,
+                        cluster,
+                        this::print,
+                        this::printDamage)) {
             round.visitAll(resolve(requests, round.members()), Map.of());
             printTable(round.results());
             if (!round.members().unserved().isEmpty()) {

@@ -15,27 +15,30 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
- * Finds the least id that a copied or a late sequence has issued itself. A row that another
- * database has too, with the same content, is a copy or a seed, and so is no damage. One thread.
+ * Finds the least id that a copied or a late sequence has issued itself. Copies and migrations
+ * bring rows with them, which are no damage. One thread.
  */
 record Strays(List<Database> databases, Group group, Holding holding) {
-    private static final int PAGE_ROWS = 10_000;
+    /** No more rows are compared, because the sequence waits for its range meanwhile. */
+    private static final int ROWS_MAX = 50_000;
 
     private static final String ROWS =
-            """
-            SELECT t.%1$s, md5(to_jsonb(t.*)::text), %5$s FROM %2$s t
-            WHERE t.%1$s BETWEEN %3$s AND %4$s""";
+            "SELECT t.%1$s, md5(to_jsonb(t.*)::text) FROM %2$s t WHERE t.%1$s %3$s";
 
     /**
-     * The age of a copy: a dump's rows precede the table's first index, and CREATE DATABASE records
-     * the owners anew. An age beyond 2^31 transactions is negative.
+     * The age of a copy: a dump creates the sequences, then the rows, and then the indexes, and
+     * CREATE DATABASE records the owners anew. An age beyond 2^31 transactions is negative.
      */
     private static final String AGE_OF_COPY =
             """
-            (SELECT min(a) FROM (VALUES (%s), (%s), ((
-                SELECT max(age(xmin)) FROM pg_catalog.pg_shdepend WHERE dbid = %s))) v (a)
+            (SELECT min(a) FROM (VALUES (%1$s), ((
+                SELECT max(age(d.xmin)) FROM pg_catalog.pg_depend d
+                JOIN pg_catalog.pg_class c ON c.oid = objid AND classid = c.tableoid
+                WHERE relkind = 'i' AND relnamespace <> 'pg_toast'::regnamespace AND age(d.xmin) < %1$s)), ((
+                SELECT max(age(xmin)) FROM pg_catalog.pg_shdepend WHERE dbid = %2$s))) v (a)
              WHERE a >= 0)""";
 
     /**
@@ -50,11 +53,14 @@ record Strays(List<Database> databases, Group group, Holding holding) {
                     SELECT FROM %2$s WHERE %3$s >= %4$s AND age(xmin) <= (
                         SELECT age(split_part(next_xid, ':', 2)::xid) FROM pg_control_checkpoint()))""";
 
-    /**
-     * @param isLater whether it was written after the transaction that created the sequence or the
-     *     copy
-     */
-    private record Row(long id, String digest, boolean isLater) {}
+    private record Row(long id, String digest) {}
+
+    /** Whether a sequence has been used, and none of its ids can be its own. */
+    static boolean isSuspect(Reading reading, Holding holding) {
+        return holding.position().called()
+                && !holding.isHolder()
+                && new Damage(reading).isStray(holding);
+    }
 
     /** Returns null if the sequence has issued none, and its least id if a query fails. */
     @Nullable Long first() {
@@ -84,53 +90,50 @@ record Strays(List<Database> databases, Group group, Holding holding) {
 
     private @Nullable Long first(LocalColumn column) throws SQLException {
         String age = Queries.AGE.formatted(holding.member().sequence().oid());
-        String indexes =
-                "SELECT indexrelid FROM pg_catalog.pg_index WHERE indrelid = " + table(column);
+        boolean isCopy = holding.claim() != null;
         // The migration that creates a sequence may fill a column from it, or only rewrite it.
-        String since =
-                holding.claim() == null
-                        ? "age(t.xmin) <= " + age
-                        : "age(t.xmin) < "
-                                + AGE_OF_COPY.formatted(
-                                        age, Queries.AGE.formatted(indexes), site().oid());
-        long reach = holding.reach(holding.position());
-        for (long from = leastId(); ; ) {
-            List<Row> page =
-                    rows(
-                            site(),
-                            ROWS.formatted(
-                                            column.sql(),
-                                            column.tableSql(),
-                                            from,
-                                            reach,
-                                            "age(t.xmin) < " + age)
-                                    + " AND %s ORDER BY 1 LIMIT %s".formatted(since, PAGE_ROWS));
-            if (page.isEmpty()) {
-                return null;
+        List<Row> rows =
+                own(
+                        column,
+                        isCopy ? "< " + AGE_OF_COPY.formatted(age, site().oid()) : "= " + age,
+                        ROWS_MAX);
+        Map<Long, Set<String>> elsewhere = elsewhere(rows);
+        Long first = isCopy && rows.size() == ROWS_MAX ? (Long) rows.get(ROWS_MAX - 1).id() : null;
+        for (Row row : rows) {
+            Set<String> digests = elsewhere.get(row.id());
+            if (digests == null ? isCopy : !digests.contains(row.digest())) {
+                first = row.id();
+                break;
             }
-            long last = page.get(page.size() - 1).id();
-            Map<Long, Set<String>> elsewhere = elsewhere(page.get(0).id(), last);
-            for (Row row : page) {
-                Set<String> digests = elsewhere.get(row.id());
-                if (digests == null ? row.isLater() : !digests.contains(row.digest())) {
-                    return row.id();
-                }
-            }
-            from = Sizes.plus(last, 1);
         }
+        for (Row later : isCopy ? List.<Row>of() : own(column, "< " + age, 1)) {
+            first = first == null ? later.id() : Math.min(first, later.id());
+        }
+        return first;
     }
 
-    /** Returns the digests of the other databases' rows, by their ids. */
-    private Map<Long, Set<String>> elsewhere(long first, long last) throws SQLException {
+    /** Returns the first rows that the sequence may have filled, of this age in transactions. */
+    private List<Row> own(LocalColumn column, String age, int limit) throws SQLException {
+        return rows(
+                site(),
+                column,
+                "BETWEEN %s AND %s AND age(t.xmin) %s ORDER BY 1 LIMIT %s"
+                        .formatted(leastId(), holding.reach(holding.position()), age, limit));
+    }
+
+    /** Returns the digests of the rows that have these ids in the other databases. */
+    private Map<Long, Set<String>> elsewhere(List<Row> own) throws SQLException {
+        String ids =
+                own.stream()
+                        .map(row -> Long.toString(row.id()))
+                        .collect(Collectors.joining(",", "= ANY ('{", "}'::bigint[])"));
         Map<Long, Set<String>> digests = new HashMap<>();
         for (Map.Entry<Site, Set<LocalColumn>> each : group.columns().entrySet()) {
-            for (LocalColumn column :
-                    each.getKey().equals(site()) ? Set.<LocalColumn>of() : each.getValue()) {
-                for (Row row :
-                        rows(
-                                each.getKey(),
-                                ROWS.formatted(
-                                        column.sql(), column.tableSql(), first, last, false))) {
+            if (own.isEmpty() || each.getKey().equals(site())) {
+                continue;
+            }
+            for (LocalColumn column : each.getValue()) {
+                for (Row row : rows(each.getKey(), column, ids)) {
                     digests.computeIfAbsent(row.id(), id -> new HashSet<>()).add(row.digest());
                 }
             }
@@ -138,9 +141,9 @@ record Strays(List<Database> databases, Group group, Holding holding) {
         return digests;
     }
 
-    private List<Row> rows(Site site, String query) throws SQLException {
-        Database.Row<Row> reader =
-                row -> new Row(row.getLong(1), row.getString(2), row.getBoolean(3));
+    private List<Row> rows(Site site, LocalColumn column, String condition) throws SQLException {
+        String query = ROWS.formatted(column.sql(), column.tableSql(), condition);
+        Database.Row<Row> reader = row -> new Row(row.getLong(1), row.getString(2));
         return database(site).read(statement -> Database.all(statement, query, reader));
     }
 

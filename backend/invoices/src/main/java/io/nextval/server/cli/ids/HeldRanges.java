@@ -50,7 +50,6 @@ final class HeldRanges {
     private final Map<QualifiedName, Long> increments = new LinkedHashMap<>();
     private final UnaryOperator<QualifiedName> newName;
     private final Set<String> holders = new HashSet<>();
-    private int databases;
 
     /**
      * @param newName gives the name that a record's sequence has after the user's changes
@@ -66,7 +65,6 @@ final class HeldRanges {
                         .filter(Objects::nonNull)
                         .toList();
         records.forEach(record -> holders.add(record.holder()));
-        databases += records.isEmpty() ? 0 : 1;
         for (LocalSequence sequence : file.others()) {
             RangeRecord record = RangeRecord.of(sequence.comment());
             if (record != null) {
@@ -125,14 +123,9 @@ final class HeldRanges {
         return record == null ? null : newName.apply(record.sequence());
     }
 
-    /**
-     * Whether the files have as many databases as the cluster has recorded. If none has a range of
-     * the sequence, as after the drop of its table, they must be recognized by their other ranges.
-     */
+    /** Whether the files have each database of the mark. Any range shows one, as after a drop. */
     boolean cover(QualifiedName name, RangeMark mark) {
-        return isRecorded(name)
-                ? of(name, true).stream().map(End::line).distinct().count() >= mark.databases()
-                : holders.contains(mark.holder()) && databases >= mark.databases();
+        return mark.equals(RangeMark.UNKNOWN) ? isRecorded(name) : mark.isCoveredBy(holders);
     }
 
     /** The sequences of which some database has a record. */

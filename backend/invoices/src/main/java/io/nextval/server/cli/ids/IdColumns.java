@@ -111,7 +111,7 @@ public final class IdColumns {
         return ranges.isRecorded(name);
     }
 
-    /** Whether the files show every database that the mark of a sequence counts. */
+    /** Whether the files show every database that the mark of a sequence names. */
     public boolean cover(QualifiedName name, RangeMark mark) {
         return ranges.cover(name, mark);
     }

@@ -5,8 +5,10 @@ import io.nextval.server.text.PlainText;
 import io.nextval.sql.model.QualifiedName;
 
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 
 /**
  * Collects the sequences whose margin the user must choose, so that one refusal names them all. One
@@ -33,11 +35,31 @@ public final class MissingMargins {
     /** Those that {@link MarginRule#NUMBERS} may not cover, so that each needs its own option. */
     private final List<Missing> named = new ArrayList<>();
 
-    private final List<QualifiedName> withRanges = new ArrayList<>();
+    private final Set<QualifiedName> withRanges = new LinkedHashSet<>();
+
+    /** Those with ranges that need a margin as soon as a database turns out to be missing. */
+    private final List<QualifiedName> recorded = new ArrayList<>();
+
+    private boolean lacksDatabase;
 
     /** Notes a sequence with ranges. They grow, so no margin can be suggested. */
     public void addRanged(QualifiedName name) {
         withRanges.add(name);
+    }
+
+    /**
+     * Notes a sequence of which the id file shows a range. A database that its mark misses may hold
+     * ranges of the others too, also of those that are newer than the backup.
+     */
+    public void addRecorded(QualifiedName name, boolean hasMargin, boolean missesDatabase) {
+        lacksDatabase |= missesDatabase;
+        if (!hasMargin) {
+            recorded.add(name);
+        }
+        if (lacksDatabase) {
+            withRanges.addAll(recorded);
+            recorded.clear();
+        }
     }
 
     /**
@@ -59,7 +81,7 @@ public final class MissingMargins {
                             left,
                             String.format(
                                     Locale.ROOT,
-                                    "its rate includes its ranges, and would skip %,d values. This margin is enough, unless programs have drawn more from the cluster itself",
+                                    "its rate includes its ranges, and would skip %,d values. Choose more only if programs may have drawn more from the cluster itself",
                                     margin.values())));
         }
     }
@@ -141,7 +163,7 @@ public final class MissingMargins {
         List<String> lines = new ArrayList<>();
         if (!withRanges.isEmpty()) {
             lines.add(
-                    "databases hold ranges of these sequences, and it is unknown where the newest ones end. Add --id-file with the file of nextval ranges, which must list every database that held one at the time of the backup. If one of them is gone or unreachable, also give each sequence a margin that exceeds all ranges since the backup:");
+                    "databases hold ranges of these sequences, and it is unknown where the newest ones end. Add --id-file with the file of nextval ranges, which must list every database. If one is unreachable or gone, or has changed its address since the backup, also give each sequence a margin that exceeds the ranges that the file does not show; 0 for a dropped table:");
             withRanges.forEach(name -> lines.add(line(name.toSql(), "N", "it has ranges")));
             lines.add("See docs/incidents/restore.md#ranges");
         }

@@ -46,9 +46,12 @@ public record PositionSources(
             Margin margin,
             MissingMargins missing) {
         RangeMark mark = RangeMark.of(comment);
-        if (mark != null
-                && (ids == null || !ids.cover(name, mark))
-                && !margins.chosenFor().containsKey(name)) {
+        boolean lacksDatabase = mark != null && (ids == null || !ids.cover(name, mark));
+        boolean isChosen = margins.chosenFor().containsKey(name);
+        if (showRanges(name)) {
+            missing.addRecorded(name, isChosen, lacksDatabase);
+        }
+        if (lacksDatabase && !isChosen) {
             missing.addRanged(name);
             return;
         } else if (showRanges(name)) {

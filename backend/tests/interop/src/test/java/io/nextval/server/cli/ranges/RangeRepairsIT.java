@@ -7,6 +7,7 @@ import static io.nextval.testkit.Sql.execute;
 import static io.nextval.testkit.Sql.rows;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.nextval.server.cli.importing.ImportRun;
 import io.nextval.testkit.Sql;
@@ -21,8 +22,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /** What migrations and copies do to a range, in the right order and in the wrong one. */
 @Timeout(180)
@@ -202,8 +208,7 @@ final class RangeRepairsIT {
                 """
         CREATE TABLE filled (id serial PRIMARY KEY, shard text);
         INSERT INTO filled (shard) SELECT current_database() FROM generate_series(1, 5);
-        CREATE TABLE seeded (id serial PRIMARY KEY)""");
-        shop.migrate("INSERT INTO seeded DEFAULT VALUES");
+        CREATE TABLE seeded (id serial PRIMARY KEY); INSERT INTO seeded DEFAULT VALUES""");
         assertThat(shop.apply(1))
                 .contains(
                         "filled_id_seq in "
@@ -243,13 +248,83 @@ final class RangeRepairsIT {
             "restore", Shop.CLUSTER + "-restored", "--dump=" + dump, "--id-file=" + shop.idFile
         };
 
-        shop.list("sequences = *", eu);
-        assertThat(ImportRun.command(restore).err())
-                .contains("nothing was written", "--margin public.orders_id_seq=N");
+        shop.migrate("CREATE TABLE newer (id serial)");
+        shop.apply(0);
+        String asia = shop.create("asia", "template1");
+        execute(asia, "CREATE TABLE orders (id bigserial)");
+        shop.list("sequences = *", eu, us, asia);
+        shop.apply(0);
 
-        shop.list("sequences = *", eu, us);
+        shop.list("sequences = *", eu, asia);
+        assertThat(ImportRun.command(restore).err())
+                .contains(
+                        "nothing was written",
+                        "--margin public.orders_id_seq=N",
+                        "--margin public.newer_id_seq=N");
+
+        shop.list("sequences = *", eu, us, asia);
         ImportRun run = ImportRun.command(restore);
         assertThat(run.exitCode()).as("%s", run).isZero();
         assertThat(Sql.next(restore[1], ORDERS)).isGreaterThan(90_000_000);
+    }
+
+    @Test
+    void theMovesAfterARestoreStayBelowTwoToThe31() throws Exception {
+        shop.switchOrders();
+        shop.run(0, "--apply", "--reserve=orders_id_seq=700000000");
+        shop.cluster = Shop.CLUSTER + "-reconciled";
+        assertThat(
+                        ImportRun.command("reconcile", shop.cluster, "--id-file=" + shop.idFile)
+                                .exitCode())
+                .isZero();
+        shop.apply(0);
+        assertThat(bounds(us).last()).isLessThan(Integer.MAX_VALUE);
+    }
+
+    @Test
+    void equalRowsOfANewTablesTrafficAreReported() throws Exception {
+        shop.switchOrders();
+        shop.migrate("CREATE TABLE carts (id serial PRIMARY KEY)");
+        shop.migrate("INSERT INTO carts DEFAULT VALUES");
+        assertThat(shop.apply(1)).contains("the ids 1 to 1");
+    }
+
+    @Test
+    void aLoadThatCommitsWhileTheMoveWaitsIsReported() throws Exception {
+        shop.switchOrders();
+        shop.migrate("CREATE TABLE carts (id serial PRIMARY KEY)");
+        try (Connection load = DriverManager.getConnection(us);
+                Statement statement = load.createStatement()) {
+            load.setAutoCommit(false);
+            statement.execute("INSERT INTO carts SELECT FROM generate_series(1, 5)");
+            CompletableFuture<String> run =
+                    CompletableFuture.supplyAsync(() -> shop.run(1, "--apply", "--max-delay=30"));
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> bounds(eu, "carts_id_seq").first() > 1);
+            load.commit();
+            assertThat(run.join()).contains("the ids 1 to 5");
+        }
+    }
+
+    @Test
+    void aSequenceWithTheNameOfAnotherOneOfTheClusterIsReported() throws Exception {
+        shop.migrate("CREATE TABLE orders_new (id bigserial)");
+        shop.switchOrders();
+        shop.migrate(
+                "DROP TABLE orders; ALTER TABLE orders_new RENAME TO orders; ALTER SEQUENCE orders_new_id_seq RENAME TO orders_id_seq");
+        assertThat(shop.apply(1)).contains("a program that draws from public.orders_id_seq");
+
+        shop.list("sequence = orders_id_seq\ncolumns = orders.id", eu, us);
+        shop.apply(0);
+        shop.assertSeparate(ORDERS, eu, us);
+    }
+
+    @Test
+    void anUnownedSequenceThatFillsAServedColumnIsRefused() throws Exception {
+        execute(eu, "CREATE TABLE orders (id bigserial)");
+        execute(
+                us,
+                "CREATE SEQUENCE by_hand; CREATE TABLE orders (id bigint DEFAULT nextval('by_hand'))");
+        assertThat(shop.apply(1)).contains("select it in all databases or in none");
     }
 }

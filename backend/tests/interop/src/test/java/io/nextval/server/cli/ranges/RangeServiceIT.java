@@ -9,11 +9,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.nextval.server.cli.connect.SourceDatabase;
+import io.nextval.server.cli.ids.IdFile;
+import io.nextval.server.cli.ids.IdSection;
 import io.nextval.server.cli.importing.ImportProcess;
 import io.nextval.server.cli.importing.ImportRun;
+import io.nextval.server.cli.service.Shutdown;
 import io.nextval.server.fixtures.Prometheus;
 import io.nextval.testkit.FreePorts;
 import io.nextval.testkit.SourceTree;
+import io.nextval.testkit.Sql;
 
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
@@ -36,6 +41,8 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /** Runs the service beside a real Prometheus, and causes each fault that the alerts warn of. */
@@ -151,6 +158,40 @@ final class RangeServiceIT {
             use(eu, 0.6);
             eventually(() -> assertThat(bounds(eu).first()).isGreaterThan(first.last()));
             service.terminate();
+        }
+    }
+
+    @Test
+    void aMoveThatKeepsFailingCostsOneRange() throws Exception {
+        shop.switchOrders();
+        long before = Sql.next(shop.cluster, Shop.ORDERS);
+        use(eu, 0.6);
+        execute(
+                shop.superuser("postgres"),
+                "ALTER DATABASE eu SET default_transaction_read_only = on");
+        Shutdown shutdown = new Shutdown();
+        AtomicInteger rounds = new AtomicInteger();
+        Supplier<List<IdSection>> files =
+                () -> {
+                    if (rounds.incrementAndGet() > 4) {
+                        shutdown.begin();
+                    }
+                    return IdFile.read(
+                            List.of(shop.idFile),
+                            "public",
+                            (url, user, password) ->
+                                    new SourceDatabase(url, user, null, List.of()));
+                };
+        new RangeService(files, this::cluster, null, shutdown).run(Duration.ofMillis(1), null);
+
+        assertThat(Sql.next(shop.cluster, Shop.ORDERS)).isEqualTo(before + 20_000_000 + 1);
+    }
+
+    private Connection cluster() {
+        try {
+            return DriverManager.getConnection(shop.cluster);
+        } catch (SQLException e) {
+            throw new IllegalStateException(e);
         }
     }
 
