@@ -71,7 +71,7 @@ final class Server implements AutoCloseable {
         assertThat(response.statusCode()).as("%s%n%s", response.body(), log()).isEqualTo(200);
     }
 
-    private HttpResponse<String> request(String application, String entity, int rows, String end)
+    HttpResponse<String> request(String application, String entity, int rows, String end)
             throws IOException, InterruptedException {
         String uri =
                 "http://127.0.0.1:%d/%s/store?entity=%s&rows=%d&end=%s"
@@ -116,7 +116,7 @@ final class Server implements AutoCloseable {
         return log().lines().filter(line -> line.contains(Programs.UNCHECKED)).toList();
     }
 
-    private String log() throws IOException {
+    String log() throws IOException {
         return Files.readString(log);
     }
 

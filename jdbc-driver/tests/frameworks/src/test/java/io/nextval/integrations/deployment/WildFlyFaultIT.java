@@ -69,15 +69,15 @@ final class WildFlyFaultIT {
     }
 
     @Test
-    void warnsIfTheApplicationDoesNotImportTheModule() throws Exception {
+    void refusesToDrawIfTheApplicationDoesNotImportTheModule() throws Exception {
         Shop shop = Shop.create(POSTGRES, clusters.start(1));
         install(shop);
         deploy(shop, "Parcel");
 
         try (Server server = start()) {
-            server.assertRollsBack(shop);
-            server.store("shop", "Parcel", 200, "commit");
-            assertThat(server.warningsOfMissingChecks()).hasSize(1);
+            assertThat(server.request("shop", "Parcel", 1, "commit").statusCode()).isEqualTo(500);
+            assertThat(server.log()).contains("without the driver's checks", "nextval.optimizer=");
+            assertThat(shop.ids("parcel")).isEmpty();
         }
     }
 
