@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The record that databases hold ranges of a sequence. It follows the owner's text in the
@@ -24,26 +25,39 @@ public record RangeMark(List<String> holders) {
     public static final String REMOVAL = "[no ranges]";
 
     private static final Pattern MARK = Pattern.compile(" ?\\[has ranges(?:: ([\\w ]+))?]$");
+    private static final String COUNT = "total";
     private static final int HOLDER_CHARS = 4;
 
     /** A comment has a limit. */
     private static final int HOLDERS_MAX = 100;
 
-    /** Returns the mark for the databases of these names. */
+    /** Returns the mark for the databases of these names. Beyond its limit, it only counts them. */
     public static RangeMark naming(Collection<String> holders) {
-        return new RangeMark(
+        List<String> ends =
                 holders.stream()
+                        .filter(name -> !name.startsWith(COUNT))
                         .map(name -> name.substring(Math.max(0, name.length() - HOLDER_CHARS)))
                         .distinct()
                         .sorted()
-                        .limit(HOLDERS_MAX)
-                        .toList());
+                        .toList();
+        return new RangeMark(
+                ends.size() <= HOLDERS_MAX
+                        ? ends
+                        : Stream.concat(
+                                        ends.stream().limit(HOLDERS_MAX),
+                                        Stream.of(COUNT + ends.size()))
+                                .toList());
     }
 
     /** Whether each of its databases is among these. */
     public boolean isCoveredBy(Collection<String> names) {
         return holders.stream()
-                .allMatch(end -> names.stream().anyMatch(name -> name.endsWith(end)));
+                .allMatch(
+                        end ->
+                                end.matches(COUNT + "\\d{1,9}")
+                                        ? names.size()
+                                                >= Integer.parseInt(end.substring(COUNT.length()))
+                                        : names.stream().anyMatch(name -> name.endsWith(end)));
     }
 
     /** Returns null if the comment has none. */

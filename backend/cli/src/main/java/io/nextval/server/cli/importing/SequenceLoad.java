@@ -47,7 +47,7 @@ final class SequenceLoad {
     private boolean ends = true;
     private boolean unfinished;
     private boolean isUsed;
-    private boolean hasRanges;
+    private @Nullable RangeMark mark;
     private Outcome.Kind kind = Outcome.Kind.NOT_TRIED;
 
     /**
@@ -89,7 +89,9 @@ final class SequenceLoad {
 
     /** Adds a statement that only a sequence of this import gets, such as its comment. */
     void add(Statement statement) {
-        hasRanges |= statement instanceof CommentOnSequence text && RangeMark.isIn(text.comment());
+        if (statement instanceof CommentOnSequence text && RangeMark.isIn(text.comment())) {
+            mark = RangeMark.of(text.comment());
+        }
         (statement instanceof Grant || statement instanceof AlterSequenceOwner ? privileges : last)
                 .add(statement);
     }
@@ -260,11 +262,8 @@ final class SequenceLoad {
             TargetCluster.execute(cluster, statement.toSql());
         }
         unfinished = false;
-        if (hasRanges && !ClusterMark.isSet(cluster, name)) {
-            ClusterMark.set(
-                    cluster,
-                    name,
-                    RangeMark.UNKNOWN); // An existing sequence has kept its own comment.
+        if (mark != null && !ClusterMark.isSet(cluster, name)) {
+            ClusterMark.set(cluster, name, mark); // An existing sequence has kept its own comment.
         }
     }
 

@@ -265,7 +265,9 @@ final class Planner {
                 size = Math.max(size, Sizes.roundedUp(requested + Sizes.least(holding)));
             }
             end = Sizes.plus(end, size);
-            if (size < Sizes.least(holding) || end > ceiling) {
+            if (size < Sizes.least(holding)
+                    || end > ceiling
+                    || (staysSmall && size < Sizes.OF_INTEGER)) {
                 findings.add(noRoom(top, staysSmall));
                 moves.clear();
                 return null;

@@ -82,8 +82,22 @@ final class Round implements AutoCloseable {
             throw e;
         }
         findings.addAll(members.findings());
-        members.groups().forEach(this::checkCluster);
+        if (!hasIssuedAny()) {
+            members.groups().forEach(this::checkCluster);
+        }
         members.renamed().forEach(this::checkName);
+    }
+
+    private boolean hasIssuedAny() {
+        try {
+            String id = cluster == null ? null : cluster.id();
+            return members.groups().values().stream()
+                    .flatMap(group -> group.members().stream())
+                    .map(member -> RangeRecord.of(member.sequence().comment()))
+                    .anyMatch(record -> record != null && record.cluster().equals(id));
+        } catch (SQLException e) {
+            return false;
+        }
     }
 
     /** A table that was rebuilt under another name has brought its own sequence of the cluster. */
@@ -110,7 +124,7 @@ final class Round implements AutoCloseable {
             try {
                 if (issuer != null
                         && record != null
-                        && member.site().holds(record)
+                        && record.databaseOid() == member.site().oid()
                         && !record.cluster().equals(issuer.id())
                         && !issuer.read(name, issuer.mark(name)).isPast(record)) {
                     findings.add(
@@ -421,6 +435,10 @@ final class Round implements AutoCloseable {
                 reportDamage(
                         Damage.outside(
                                 holding, new Span(first, holding.reach(holding.position()))));
+            } else if (Strays.isSuspect(reading, holding)) {
+                changed.accept(
+                        "%s had reached %s without a range of its own. Its rows show no traffic; if it has had some, compare them."
+                                .formatted(holding, holding.position().value()));
             }
             changed.accept(
                     "%s has got the range %s, because %s."
@@ -443,6 +461,8 @@ final class Round implements AutoCloseable {
                                     && spare.cluster().equals(issuer.id())
                                     && spare.sequence().equals(name)
                                     && spare.first() > reading.top()
+                                    && reading.cluster() != null
+                                    && reading.cluster().isPast(spare)
                             ? new Span(spare.first(), spare.last())
                             : issuer.draw(name, move.size(), floor);
             return new RangeRecord(

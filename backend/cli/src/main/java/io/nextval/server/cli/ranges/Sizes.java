@@ -14,7 +14,7 @@ public final class Sizes {
     static final long UNIT = 10_000;
 
     private static final long MAX = 1_000_000_000;
-    private static final long OF_INTEGER = 1_000_000;
+    static final long OF_INTEGER = 1_000_000;
     private static final long OF_BIGINT = 10_000_000;
     private static final int BLOCKS_MIN = 100;
     private static final Duration WEEK = Duration.ofDays(7);

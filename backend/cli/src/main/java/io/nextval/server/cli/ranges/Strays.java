@@ -37,7 +37,7 @@ record Strays(List<Database> databases, Group group, Holding holding) {
             (SELECT min(a) FROM (VALUES (%1$s), ((
                 SELECT max(age(d.xmin)) FROM pg_catalog.pg_depend d
                 JOIN pg_catalog.pg_class c ON c.oid = objid AND classid = c.tableoid
-                WHERE relkind = 'i' AND relnamespace <> 'pg_toast'::regnamespace AND age(d.xmin) < %1$s)), ((
+                WHERE relkind = 'i' AND relnamespace <> 'pg_toast'::regnamespace AND age(d.xmin) <= %1$s)), ((
                 SELECT max(age(xmin)) FROM pg_catalog.pg_shdepend WHERE dbid = %2$s))) v (a)
              WHERE a >= 0)""";
 

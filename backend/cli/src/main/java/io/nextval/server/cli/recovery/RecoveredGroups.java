@@ -27,7 +27,6 @@ import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.sql.model.Days;
 import io.nextval.sql.model.QualifiedName;
 import io.nextval.sql.statement.AdvanceCounters;
-import io.nextval.wire.optimizers.RangeMark;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -204,8 +203,8 @@ final class RecoveredGroups {
         Long last = ids == null ? null : ids.lastBefore(to, current.definition());
         writer(group, now).move(last == null ? to.value() : last, last != null || to.ended());
         moves.add(new RecoveryMargin(furthest, !furthest.equals(current), to));
-        if (sources.showRanges(RecoveredDocuments.nameOf(now)) && !RangeMark.isIn(now.comment())) {
-            String marked = RangeMark.UNKNOWN.addTo(now.comment());
+        String marked = sources.marked(RecoveredDocuments.nameOf(now), now.comment());
+        if (marked != null && !marked.equals(now.comment())) {
             group.apply(
                     new CommentSequenceCommand(group.ticket(), now.schema(), now.name(), marked));
         }

@@ -274,7 +274,7 @@ final class RestoredSequence implements Closeable {
             } else {
                 begin(out);
             }
-            String marked = sources.showRanges(name) ? RangeMark.UNKNOWN.addTo(comment) : comment;
+            String marked = sources.marked(name, comment);
             String noted = RateNote.comment(known(now), marked, now);
             if (noted != null) {
                 out.take(new CommentOnSequence(name, noted));

@@ -50,6 +50,7 @@ final class HeldRanges {
     private final Map<QualifiedName, Long> increments = new LinkedHashMap<>();
     private final UnaryOperator<QualifiedName> newName;
     private final Set<String> holders = new HashSet<>();
+    private final Map<QualifiedName, Set<String>> holdersOf = new LinkedHashMap<>();
 
     /**
      * @param newName gives the name that a record's sequence has after the user's changes
@@ -64,7 +65,12 @@ final class HeldRanges {
                         .map(each -> RangeRecord.of(each.comment()))
                         .filter(Objects::nonNull)
                         .toList();
-        records.forEach(record -> holders.add(record.holder()));
+        for (RangeRecord record : records) {
+            holders.add(record.holder());
+            holdersOf
+                    .computeIfAbsent(newName.apply(record.sequence()), name -> new HashSet<>())
+                    .add(record.holder());
+        }
         for (LocalSequence sequence : file.others()) {
             RangeRecord record = RangeRecord.of(sequence.comment());
             if (record != null) {
@@ -126,6 +132,13 @@ final class HeldRanges {
     /** Whether the files have each database of the mark. Any range shows one, as after a drop. */
     boolean cover(QualifiedName name, RangeMark mark) {
         return mark.equals(RangeMark.UNKNOWN) ? isRecorded(name) : mark.isCoveredBy(holders);
+    }
+
+    /** Returns the mark with the databases that have a range now, and those of an earlier one. */
+    RangeMark mark(QualifiedName name, @Nullable RangeMark earlier) {
+        Set<String> all = new HashSet<>(holdersOf.getOrDefault(name, Set.of()));
+        all.addAll(earlier == null ? List.of() : earlier.holders());
+        return RangeMark.naming(all);
     }
 
     /** The sequences of which some database has a record. */

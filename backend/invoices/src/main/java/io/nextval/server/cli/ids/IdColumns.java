@@ -111,6 +111,11 @@ public final class IdColumns {
         return ranges.isRecorded(name);
     }
 
+    /** Returns the mark that a sequence with ranges and this comment must get. */
+    public RangeMark mark(QualifiedName name, @Nullable String comment) {
+        return ranges.mark(name, RangeMark.of(comment));
+    }
+
     /** Whether the files show every database that the mark of a sequence names. */
     public boolean cover(QualifiedName name, RangeMark mark) {
         return ranges.cover(name, mark);

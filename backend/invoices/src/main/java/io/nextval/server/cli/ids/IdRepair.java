@@ -10,7 +10,6 @@ import io.nextval.sql.statement.AdvanceCounters;
 import io.nextval.sql.statement.CreateSchema;
 import io.nextval.sql.statement.CreateSequence;
 import io.nextval.wire.optimizers.IdOptimizer;
-import io.nextval.wire.optimizers.RangeMark;
 
 import org.jspecify.annotations.Nullable;
 
@@ -147,8 +146,11 @@ public final class IdRepair {
         if (move.isNeeded()) {
             advance(move);
         }
-        if (ids.hasRanges(move.name()) && !ClusterMark.isSet(cluster, move.name())) {
-            ClusterMark.set(cluster, move.name(), RangeMark.UNKNOWN);
+        if (ids.hasRanges(move.name())) {
+            ClusterMark.set(
+                    cluster,
+                    move.name(),
+                    ids.mark(move.name(), ClusterMark.comment(cluster, move.name())));
         }
     }
 

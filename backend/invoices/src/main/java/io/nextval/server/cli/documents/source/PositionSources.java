@@ -30,8 +30,15 @@ public record PositionSources(
         return ids != null && ids.has(name) ? ids : null;
     }
 
+    /** Returns a sequence's comment with the mark of the ranges that the id files show. */
+    public @Nullable String marked(QualifiedName name, @Nullable String comment) {
+        return ids != null && ids.hasRanges(name)
+                ? ids.mark(name, comment).replaceIn(comment)
+                : comment;
+    }
+
     /** Whether a database of the id files has the record of a range of this sequence. */
-    public boolean showRanges(QualifiedName name) {
+    private boolean showRanges(QualifiedName name) {
         return ids != null && ids.hasRanges(name);
     }
 

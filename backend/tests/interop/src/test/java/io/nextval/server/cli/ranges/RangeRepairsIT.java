@@ -266,6 +266,12 @@ final class RangeRepairsIT {
         ImportRun run = ImportRun.command(restore);
         assertThat(run.exitCode()).as("%s", run).isZero();
         assertThat(Sql.next(restore[1], ORDERS)).isGreaterThan(90_000_000);
+        assertThat(
+                        rows(
+                                        restore[1],
+                                        "SELECT comment FROM nextval.sequences WHERE name = 'newer_id_seq'")
+                                .get(0))
+                .containsPattern("has ranges: \\w+ \\w+]");
     }
 
     @Test
@@ -326,5 +332,30 @@ final class RangeRepairsIT {
                 us,
                 "CREATE SEQUENCE by_hand; CREATE TABLE orders (id bigint DEFAULT nextval('by_hand'))");
         assertThat(shop.apply(1)).contains("select it in all databases or in none");
+    }
+
+    @Test
+    void anotherClusterIsRefusedThroughOtherAddressesToo() throws Exception {
+        shop.switchOrders();
+        shop.cluster = Shop.CLUSTER + "-other";
+        shop.list("sequences = *", eu.replace("localhost", "127.0.0.1"));
+        assertThat(shop.apply(1)).contains("correct the URL");
+    }
+
+    @Test
+    void aLaterIndexDoesNotHideTheTrafficOfACopyFromOneTransaction() throws Exception {
+        shop.switchOrders();
+        Span range = bounds(eu);
+        String copy = shop.create("copy", "template1");
+        execute(
+                copy,
+                """
+        CREATE TABLE orders (id bigserial PRIMARY KEY, shard text DEFAULT current_database());
+        ALTER SEQUENCE orders_id_seq MINVALUE %1$s MAXVALUE %2$s START %1$s RESTART"""
+                        .formatted(range.first(), range.last()));
+        insert(copy);
+        execute(copy, "CREATE INDEX ON orders (shard)");
+        shop.list("sequences = *", eu, us, copy);
+        assertThat(shop.apply(1)).contains("the ids " + range.first());
     }
 }

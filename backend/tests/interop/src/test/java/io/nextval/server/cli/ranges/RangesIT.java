@@ -135,7 +135,7 @@ final class RangesIT {
         shop.migrate("CREATE TABLE orders (id bigserial); CREATE TABLE full_up (id bigserial)");
         execute(
                 eu,
-                "INSERT INTO orders VALUES (2140000000); INSERT INTO full_up VALUES (2147480000)");
+                "INSERT INTO orders VALUES (2140000000); INSERT INTO full_up VALUES (2147000000)");
 
         assertThat(shop.apply(1)).contains("--reserve public.full_up_id_seq=10000000");
 
