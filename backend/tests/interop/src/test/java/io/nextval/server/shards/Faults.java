@@ -316,7 +316,7 @@ final class Faults {
                 restore.add("--margin=" + table.sequence() + "=1");
             }
         }
-        Sequencer.succeed(restore.toArray(String[]::new));
+        Sequencer.load(restore.toArray(String[]::new));
         if (withTheFile) {
             drawDirectly();
         } else {
@@ -330,7 +330,7 @@ final class Faults {
     private void recover() throws Exception {
         Path dump = sequencer.dump();
         sequencer.replace(2);
-        Sequencer.succeed("restore", sequencer.url(), "--dump=" + dump, sequencer.idFileOption());
+        Sequencer.load("restore", sequencer.url(), "--dump=" + dump, sequencer.idFileOption());
         sequencer.apply();
         Path stale = sequencer.copyData();
         Due missed = move(fleet.anyShard());

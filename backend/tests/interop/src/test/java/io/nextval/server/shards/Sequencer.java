@@ -19,10 +19,14 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** A cluster in this JVM, an id file, and the commands that use both. */
 final class Sequencer implements AutoCloseable {
+    private static final Pattern SUGGESTED =
+            Pattern.compile("--margin (\\S+=\\d+) +# its rate includes its ranges");
+
     private final Path directory;
     private final Path idFile;
     private final NavigableMap<String, HostPort> voters = new TreeMap<>();
@@ -73,6 +77,21 @@ final class Sequencer implements AutoCloseable {
                 .isZero();
     }
 
+    /** Restores or recovers. If the ranges have inflated a rate, it takes the suggested margin. */
+    static void load(String... arguments) {
+        ImportRun first = ImportRun.command(arguments);
+        if (first.exitCode() != 0) {
+            List<String> margins =
+                    SUGGESTED
+                            .matcher(first.err())
+                            .results()
+                            .map(each -> "--margin=" + each.group(1))
+                            .toList();
+            assertThat(margins).as("the suggestions of %s", first).isNotEmpty();
+            succeed(Stream.concat(Stream.of(arguments), margins.stream()).toArray(String[]::new));
+        }
+    }
+
     Path dump() throws IOException {
         Path dump = Files.createTempDirectory(directory, "backup").resolve("nextval.sql");
         succeed("dump", url(), "-o", dump.toString());
@@ -110,7 +129,7 @@ final class Sequencer implements AutoCloseable {
         Path data = directory.resolve(voters.firstKey());
         Files.move(data, copy.resolveSibling("lost"));
         Files.move(copy, data);
-        succeed("recover", "--data=" + data, "--yes", idFileOption());
+        load("recover", "--data=" + data, "--yes", idFileOption());
         start();
     }
 
