@@ -164,7 +164,7 @@ class KeyBatchRetryTest {
     @Test
     void leavesAFormerLeaderWithAllCallsAtOnce() throws Exception {
         client.close();
-        client = new Client(cluster.settings(2_000));
+        client = ScriptedCluster.patientClient(cluster.settings(2_000));
         script(
                 draw -> {
                     if (draw == KEYS) {

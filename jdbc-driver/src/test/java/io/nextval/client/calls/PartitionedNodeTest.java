@@ -83,7 +83,8 @@ class PartitionedNodeTest {
 
     @Test
     void aHeldLookupMovesToTheNewLeader() throws ClientException {
-        client = new Client(cluster.settings(2_000));
+        client.close();
+        client = ScriptedCluster.patientClient(cluster.settings(2_000));
         cutOffTheLeader(new Ignore());
         cluster.node(1).script(request -> request instanceof Execute ? new Ignore() : new Obey());
 

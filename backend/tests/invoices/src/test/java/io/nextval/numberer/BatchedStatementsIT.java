@@ -173,7 +173,6 @@ final class BatchedStatementsIT {
 
         assertThat(requests).filteredOn(sql -> sql.startsWith("SELECT nextcode(")).hasSize(1);
         assertThat(requests).filteredOn(sql -> sql.startsWith("SELECT settle(")).hasSize(1);
-        awaitStates("settled|" + ROWS);
 
         execute(url, "UPDATE invoice SET code = NULL");
         assertThat(requestsToNumber(url))
@@ -213,6 +212,7 @@ final class BatchedStatementsIT {
                     null,
                     Duration.ofHours(1));
             awaitRows(url, "SELECT count(*) FROM invoice WHERE code = 'INV-' || id", "" + ROWS);
+            awaitStates("settled|" + ROWS);
         }
         return requests;
     }

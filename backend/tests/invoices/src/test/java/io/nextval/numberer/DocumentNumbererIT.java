@@ -185,7 +185,13 @@ final class DocumentNumbererIT {
                                 assertThatThrownBy(() -> number(numberer, id))
                                         .hasMessageContainingAll(
                                                 "invoice " + id + " cannot be numbered", cause));
-        assertThat(logged).filteredOn(line -> line.contains("cannot be numbered")).hasSize(5);
+        // A caller gets its error before the numberer logs it.
+        await().atMost(LONG)
+                .untilAsserted(
+                        () ->
+                                assertThat(logged)
+                                        .filteredOn(line -> line.contains("cannot be numbered"))
+                                        .hasSize(5));
         assertThat(requireNonNull(Backlog.ofJvm()).refused()).isEqualTo(5);
 
         POSTGRES.execute(

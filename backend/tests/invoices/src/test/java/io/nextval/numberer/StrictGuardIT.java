@@ -101,8 +101,8 @@ final class StrictGuardIT {
         execute(url, "INSERT INTO invoice (id) VALUES (1), (2)");
         try (DocumentNumberer first = lab.start(lab.invoices(url))) {
             assertThat(number(first, 2)).isEqualTo("INV-2");
+            Lab.awaitStates("settled|2");
         }
-        Lab.awaitStates("settled|2");
         cluster("SELECT forget('inv', 2)");
         lab.start(lab.invoices(url).searchInterval(OFTEN));
         execute(url, "UPDATE invoice SET code = NULL WHERE id = 2");

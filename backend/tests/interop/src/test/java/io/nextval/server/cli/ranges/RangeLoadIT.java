@@ -6,6 +6,7 @@ import static io.nextval.testkit.Sql.execute;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.testkit.Alone;
 import io.nextval.testkit.Sql;
 
 import org.junit.jupiter.api.AfterEach;
@@ -84,6 +85,7 @@ final class RangeLoadIT {
     }
 
     @Test
+    @Alone
     void aMoveGetsPastOverlappingTransactions() throws Exception {
         shop.switchOrders();
         use(eu, 0.6);
@@ -127,10 +129,12 @@ final class RangeLoadIT {
         shop.switchOrders();
         use(eu, 0.6);
         execute(eu, "ALTER ROLE app SET lock_timeout = '1s'");
-        try (Inserts slow = new Inserts(eu, INSERT + "; SELECT pg_sleep(1.6)");
+        try (Connection open = DriverManager.getConnection(eu);
+                Statement statement = open.createStatement();
                 Inserts quick = new Inserts(eu, INSERT)) {
-            slow.awaitMore();
-            assertThat(shop.apply(1)).contains("--max-delay");
+            open.setAutoCommit(false);
+            statement.execute(INSERT);
+            assertThat(shop.apply(1)).contains("--max-delay than these 501 ms");
             quick.awaitMore();
         }
     }

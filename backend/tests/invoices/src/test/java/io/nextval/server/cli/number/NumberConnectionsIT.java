@@ -172,9 +172,12 @@ final class NumberConnectionsIT {
             shop.execute(disconnect);
             eventually(() -> assertThat(copy.get("/health/ready")).startsWith("503"));
             shop.insert("acme", "2026-03-02", 1);
-            eventually(() -> assertThat(copy.log()).contains("password authentication failed"));
-            assertThat(copy.metric("nextval_numbering_up")).containsExactly(0.0);
-            assertThat(copy.metric(WAITING)).isEmpty();
+            eventually(
+                    () -> {
+                        assertThat(copy.log()).contains("password authentication failed");
+                        assertThat(copy.metric("nextval_numbering_up")).containsExactly(0.0);
+                        assertThat(copy.metric(WAITING)).isEmpty();
+                    });
 
             Files.writeString(file, "second-secret\n");
             awaitRecovery(shop, copy, 1);
