@@ -199,6 +199,12 @@ public final class ClientException extends Exception {
                         "08P01", Retry.UNKNOWN, "a server answered with an unexpected " + answer);
     }
 
+    /** The caller has stopped waiting for a request that may have been sent. */
+    public static ClientException cancelled() {
+        return new ClientException(
+                "57014", Retry.UNKNOWN, "canceling statement due to user request");
+    }
+
     public static ClientException internal(Throwable bug) {
         return new ClientException("XX000", Retry.UNKNOWN, "internal driver error: " + bug, bug);
     }

@@ -78,6 +78,21 @@ public record Program(
                 all);
     }
 
+    /** The same program for a caller that binds nothing, because the client has the values. */
+    public Program withoutParameters() {
+        return new Program(
+                kind,
+                tag,
+                slot,
+                List.of(),
+                nameParameters,
+                columns,
+                sequences,
+                rows,
+                actions,
+                notices);
+    }
+
     @Override
     public int type() {
         return FrameType.PROGRAM;

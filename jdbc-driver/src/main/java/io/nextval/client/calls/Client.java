@@ -21,6 +21,7 @@ import io.nextval.client.writes.CommandRequest;
 import io.nextval.client.writes.ExactlyOnceCall;
 import io.nextval.client.writes.PendingCall;
 import io.nextval.client.writes.WriteRequest;
+import io.nextval.routing.text.StatementShape;
 import io.nextval.wire.Compile;
 import io.nextval.wire.Execute;
 import io.nextval.wire.Failure;
@@ -86,17 +87,47 @@ public final class Client {
 
     /** Returns the cached plan of a statement with these sequence names bound, or null. */
     public @Nullable PreparedProgram known(String schema, String sql, List<NameArgument> names) {
-        return programs.get(schema, sql, names);
+        PreparedProgram known = programs.get(schema, sql, names);
+        StatementShape shape = known == null && names.isEmpty() ? StatementShape.of(sql) : null;
+        if (shape == null) {
+            return known;
+        }
+        PreparedProgram plan = programs.get(schema, shape.sql(), names);
+        return plan == null ? null : plan.of(sql, shape);
     }
 
-    /** Returns the plan of a statement. A server compiles it unless it is cached. */
+    /** Returns the plan of a statement. A server compiles it unless it or its shape is cached. */
     public PreparedProgram compile(
             String schema, String sql, List<NameArgument> names, Deadline deadline)
             throws ClientException {
-        PreparedProgram known = programs.get(schema, sql, names);
+        PreparedProgram known = known(schema, sql, names);
         if (known != null) {
             return known;
         }
+        StatementShape shape = names.isEmpty() ? StatementShape.of(sql) : null;
+        PreparedProgram shared = shape == null ? null : compile(schema, sql, shape, deadline);
+        return shared != null ? shared : compileAsWritten(schema, sql, names, deadline);
+    }
+
+    /**
+     * Returns null if the shape has no plan for the text, whose own error is then the right one.
+     */
+    private @Nullable PreparedProgram compile(
+            String schema, String sql, StatementShape shape, Deadline deadline)
+            throws ClientException {
+        try {
+            return compileAsWritten(schema, shape.sql(), List.of(), deadline).of(sql, shape);
+        } catch (ClientException e) {
+            if (e.retry() != Retry.NEVER) {
+                throw e;
+            }
+            return null;
+        }
+    }
+
+    private PreparedProgram compileAsWritten(
+            String schema, String sql, List<NameArgument> names, Deadline deadline)
+            throws ClientException {
         checkText(sql);
         for (NameArgument name : names) {
             checkText(name.text());
@@ -135,51 +166,71 @@ public final class Client {
         if (prepared.isNumberOfKey()) {
             return keyCall(prepared, parameters, zone, deadline).awaitCombined();
         }
-        checkTexts(parameters);
-        String schema = prepared.schema();
-        String sql = prepared.sql();
         Program program = prepared.program();
-        String timeZone = timeZone(zone);
+        Execute text = text(prepared, parameters, zone);
         if (program.kind() == ProgramKind.COMMAND && !prepared.givesRows()) {
             prepared.sequences().forEach(SequenceHandle::forgetRecentId); // dropped or renamed
         }
         Frame reply =
                 program.kind() == ProgramKind.COMMAND
                         ? once(
-                                new CommandRequest(
-                                        program.slot(), schema, sql, parameters, timeZone),
+                                new CommandRequest(program.slot(), text),
                                 prepared.givesRows(),
                                 deadline)
-                        : askAnyNode(
-                                new Execute(-1, null, schema, sql, parameters, timeZone), deadline);
+                        : askAnyNode(text, deadline);
         return result(reply);
     }
 
+    private static Execute text(
+            PreparedProgram prepared, List<@Nullable Object> parameters, ZoneId zone)
+            throws ClientException {
+        checkTexts(parameters);
+        return new Execute(
+                -1,
+                null,
+                prepared.schema(),
+                prepared.sentSql(),
+                prepared.sentParameters(parameters),
+                zone.equals(ZoneOffset.UTC) ? Execute.UTC : zone.getId());
+    }
+
     /**
-     * Starts a program that is {@linkplain PreparedProgram#isDrawnByServer drawn by a server}, in
-     * UTC. It is for the server's ports; only retries take a thread.
+     * Starts a {@linkplain PreparedProgram#isServerCall call of a server}. It is for the server's
+     * ports; only retries take a thread. Once the deadline is cancelled, nothing more is sent.
      */
     public CompletableFuture<Result> start(
             PreparedProgram prepared,
             List<@Nullable Object> parameters,
+            ZoneId zone,
             Deadline deadline,
             Executor retries)
             throws ClientException {
         int slot = prepared.program().slot();
         if (prepared.isNumberOfKey()) {
-            KeyCall call = keyCall(prepared, parameters, ZoneOffset.UTC, deadline);
-            return PendingCall.start(cluster.groupOf(slot), call::offer, retries, call::await);
+            KeyCall call = keyCall(prepared, parameters, zone, deadline);
+            return PendingCall.start(
+                    cluster.groupOf(slot),
+                    () -> deadline.isCancelled() ? null : call.offer(),
+                    retries,
+                    () -> {
+                        if (deadline.isCancelled()) {
+                            call.abandon();
+                            throw ClientException.cancelled();
+                        }
+                        return call.await();
+                    });
         }
-        checkTexts(parameters);
-        WriteRequest request =
-                new CommandRequest(
-                        slot, prepared.schema(), prepared.sql(), parameters, Execute.UTC);
+        WriteRequest request = new CommandRequest(slot, text(prepared, parameters, zone));
         ExactlyOnceCall call = new ExactlyOnceCall(cluster, request, System.currentTimeMillis());
+        deadline.count();
         return PendingCall.start(
                 cluster.groupOf(slot),
-                call::offer,
+                () -> deadline.isCancelled() ? null : call.offer(),
                 retries,
-                () -> result(replyOrTimeout(call, call.run(deadline), deadline)));
+                () -> {
+                    Frame reply = deadline.isCancelled() ? null : call.run(deadline);
+                    return result(replyOrTimeout(call, reply, deadline));
+                });
     }
 
     private static Result result(Frame reply) throws ClientException {
@@ -207,10 +258,6 @@ public final class Client {
             throw e.retry() == Retry.UNKNOWN ? ofSeveral(e, statements.size() - 1) : e;
         }
         return (int) result(reply).updateCount();
-    }
-
-    private static String timeZone(ZoneId zone) {
-        return zone.equals(ZoneOffset.UTC) ? Execute.UTC : zone.getId();
     }
 
     private static ClientException ofSeveral(ClientException e, int others) {
@@ -259,11 +306,8 @@ public final class Client {
             ZoneId zone,
             Deadline deadline)
             throws ClientException {
-        checkTexts(parameters);
-        Execute text =
-                new Execute(
-                        -1, null, prepared.schema(), prepared.sql(), parameters, timeZone(zone));
-        return new KeyCall(cluster, identities, prepared, text, deadline);
+        return new KeyCall(
+                cluster, identities, prepared, text(prepared, parameters, zone), deadline);
     }
 
     /**

@@ -10,7 +10,7 @@ public interface DrawListener {
 
     /**
      * Receives at least one value, and fewer than requested if the sequence has no more or serves
-     * them from a block. The number of a key has no sequence id.
+     * them from a block.
      */
     void take(long sequenceId, long[] values, List<Notice> warnings);
 

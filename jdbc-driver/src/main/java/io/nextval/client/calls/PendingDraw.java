@@ -5,19 +5,13 @@ import io.nextval.client.Deadline;
 import io.nextval.client.Threads;
 import io.nextval.client.connection.WakeList;
 import io.nextval.client.sequences.SequenceHandle;
-import io.nextval.client.sequences.SequenceIdentity;
 import io.nextval.client.sequences.WaitingCaller;
-import io.nextval.client.writes.PendingCall;
 import io.nextval.wire.Granted;
 import io.nextval.wire.Notice;
-import io.nextval.wire.Result;
-import io.nextval.wire.Retry;
 
 import org.jspecify.annotations.Nullable;
 
-import java.time.ZoneId;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -38,7 +32,6 @@ public final class PendingDraw extends WaitingCaller {
     /**
      * Prepares a draw.
      *
-     * @param count 1 for a draw with a key
      * @param retries runs blocking work, and must accept every task
      */
     public PendingDraw(
@@ -73,53 +66,21 @@ public final class PendingDraw extends WaitingCaller {
                 });
     }
 
-    /** Draws the number of a {@linkplain PreparedProgram#plainKey plain key}. */
-    public void start(
-            Client client,
-            PreparedProgram program,
-            List<@Nullable Object> parameters,
-            ZoneId zone) {
-        attempt(
-                () -> {
-                    KeyCall call = client.keyCall(program, parameters, zone, deadline);
-                    var unused =
-                            PendingCall.start(
-                                    sequence.cluster().groupOf(sequence.slot()),
-                                    () -> over.get() ? null : call.offer(),
-                                    retries,
-                                    () -> {
-                                        attempt(() -> finish(call));
-                                        return call;
-                                    });
-                });
-    }
-
-    private void finish(KeyCall call) throws ClientException {
-        if (over.get()) {
-            call.abandon();
-            return;
-        }
-        Result result = call.await();
-        long number = (Long) Objects.requireNonNull(result.rows().get(0).get(0));
-        complete(new Granted(SequenceIdentity.UNKNOWN, number, 1, 0, null), 0, 1, result.notices());
-    }
-
     private interface Step {
         void run() throws ClientException;
     }
 
-    private void attempt(Step step) {
-        try {
-            step.run();
-        } catch (ClientException e) {
-            fail(e);
-        } catch (RuntimeException | Error e) {
-            fail(ClientException.internal(e));
-        }
-    }
-
     private void onThread(Step step) {
-        retries.execute(() -> attempt(step));
+        retries.execute(
+                () -> {
+                    try {
+                        step.run();
+                    } catch (ClientException e) {
+                        fail(e);
+                    } catch (RuntimeException | Error e) {
+                        fail(ClientException.internal(e));
+                    }
+                });
     }
 
     @Override
@@ -183,9 +144,7 @@ public final class PendingDraw extends WaitingCaller {
     /** Stops waiting. Numbers that are in flight are lost. */
     public void cancel() {
         boolean unused = sequence.draws().withdraw(this);
-        fail(
-                new ClientException(
-                        "57014", Retry.UNKNOWN, "canceling statement due to user request"));
+        fail(ClientException.cancelled());
         deadline.cancel();
     }
 }

@@ -1,6 +1,7 @@
 package io.nextval.client.calls;
 
 import io.nextval.client.sequences.SequenceHandle;
+import io.nextval.routing.text.StatementShape;
 import io.nextval.wire.Program;
 import io.nextval.wire.program.ColumnSource;
 import io.nextval.wire.program.NameArgument;
@@ -10,6 +11,7 @@ import io.nextval.wire.program.ResultColumn;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 
@@ -41,6 +43,9 @@ public final class PreparedProgram {
     private final Shape shape;
     private final @Nullable String firstWrite;
     private final @Nullable ColumnSource keySource;
+
+    /** Null unless the plan is that of the text's shape. */
+    private final @Nullable StatementShape lifted;
 
     PreparedProgram(
             String schema,
@@ -82,6 +87,50 @@ public final class PreparedProgram {
         this.firstWrite = isDrawnByServer() ? serverFunction() : write;
         this.shape = findShape();
         this.keySource = findKeySource();
+        this.lifted = null;
+    }
+
+    /** The plan of a text that has literals where {@code plan} has its parameters. */
+    private PreparedProgram(PreparedProgram plan, String sql, StatementShape lifted) {
+        this.schema = plan.schema;
+        this.sql = sql;
+        this.mayChangeSequences = plan.mayChangeSequences;
+        this.names = plan.names;
+        this.program = plan.program.withoutParameters();
+        this.sequences = plan.sequences;
+        this.columns = plan.columns;
+        this.steps = plan.steps;
+        this.drawsPerRow = plan.drawsPerRow;
+        this.ranks = plan.ranks;
+        this.aggregates = plan.aggregates;
+        this.shape = plan.shape;
+        this.firstWrite = plan.firstWrite;
+        this.keySource = plan.keySource;
+        this.lifted = lifted;
+    }
+
+    /**
+     * Returns this plan of a shape as the plan of a text with that shape; null unless a server
+     * executes it, with one parameter for each literal.
+     */
+    @Nullable PreparedProgram of(String text, StatementShape ofText) {
+        boolean byServer =
+                program.kind() == ProgramKind.COMMAND || program.kind() == ProgramKind.QUERY;
+        return byServer
+                        && program.nameParameters().isEmpty()
+                        && program.parameterTypes().size() == ofText.literals().size()
+                ? new PreparedProgram(this, text, ofText)
+                : null;
+    }
+
+    /** The text that a server executes. */
+    String sentSql() {
+        return lifted == null ? sql : lifted.sql();
+    }
+
+    /** The parameters of {@link #sentSql}, for those of {@link #sql}. */
+    List<@Nullable Object> sentParameters(List<@Nullable Object> parameters) {
+        return lifted == null ? parameters : Collections.unmodifiableList(lifted.literals());
     }
 
     public String schema() {
@@ -148,7 +197,7 @@ public final class PreparedProgram {
      * Returns the idempotency key if the program is a plain {@code number_for} and the key is a
      * string or an integer. Otherwise returns null, and a server must evaluate the text.
      */
-    public @Nullable String plainKey(List<@Nullable Object> parameters) {
+    @Nullable String plainKey(List<@Nullable Object> parameters) {
         Object key = null;
         if (keySource instanceof ColumnSource.Constant constant) {
             key = constant.value();
@@ -165,6 +214,15 @@ public final class PreparedProgram {
                 || (program.kind() == ProgramKind.COMMAND
                         && givesRows()
                         && !program.sequences().isEmpty());
+    }
+
+    /**
+     * Whether a group's leader answers it with one row and the session needs no update, as for a
+     * draw by a server or a settlement. {@link Client#start} runs such a program.
+     */
+    public boolean isServerCall() {
+        return isNumberOfKey()
+                || (program.kind() == ProgramKind.COMMAND && givesRows() && !mayChangeSequences);
     }
 
     /** Whether it is a command that may alter, move or drop its sequences. */

@@ -162,7 +162,9 @@ final class ProgramCache {
     }
 
     private static boolean isOfOneSequence(PreparedProgram program) {
-        return !program.names().isEmpty() || program.shape() == PreparedProgram.Shape.ONE_VALUE;
+        return !program.names().isEmpty()
+                || program.shape() == PreparedProgram.Shape.ONE_VALUE
+                || program.isServerCall();
     }
 
     /** An estimate; a short plan takes about a kilobyte. */

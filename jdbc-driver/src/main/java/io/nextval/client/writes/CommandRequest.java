@@ -13,6 +13,10 @@ import java.util.List;
 public record CommandRequest(
         int slot, String schema, String sql, List<@Nullable Object> parameters, String timeZone)
         implements WriteRequest {
+    public CommandRequest(int slot, Execute text) {
+        this(slot, text.schema(), text.sql(), text.parameters(), text.timeZone());
+    }
+
     @Override
     public Frame frame(int group, Ticket ticket) {
         return new Execute(group, ticket, schema, sql, parameters, timeZone);

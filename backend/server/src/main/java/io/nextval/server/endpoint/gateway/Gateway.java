@@ -2,6 +2,8 @@ package io.nextval.server.endpoint.gateway;
 
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.nextval.client.ClientException;
+import io.nextval.client.Deadline;
+import io.nextval.client.calls.Client;
 import io.nextval.client.calls.Clients;
 import io.nextval.client.calls.DrawListener;
 import io.nextval.client.calls.PendingDraw;
@@ -12,6 +14,7 @@ import io.nextval.client.settings.ClientSettings;
 import io.nextval.client.settings.Endpoint;
 import io.nextval.client.tls.TlsSettings;
 import io.nextval.jdbc.connection.ConnectionSettings;
+import io.nextval.jdbc.connection.NamePositions;
 import io.nextval.jdbc.connection.NextvalConnection;
 import io.nextval.jdbc.metadata.NextvalDatabaseMetaData;
 import io.nextval.jdbc.values.Errors;
@@ -21,12 +24,14 @@ import io.nextval.server.config.ServerLimits;
 import io.nextval.server.security.auth.SessionUser;
 import io.nextval.server.security.tls.ServerTls;
 import io.nextval.sql.error.SqlState;
+import io.nextval.wire.Result;
 import io.nextval.wire.Retry;
 
 import org.jspecify.annotations.Nullable;
 
 import java.net.InetSocketAddress;
 import java.sql.SQLException;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -110,6 +115,40 @@ public final class Gateway implements AutoCloseable {
                 TimeUnit.MILLISECONDS.toNanos(millis),
                 retries,
                 listener);
+    }
+
+    /**
+     * Starts a {@linkplain PreparedProgram#isServerCall call of a server} that takes no thread. The
+     * caller checks that the session may write, and cancels the call by failing the future.
+     */
+    public CompletableFuture<Result> call(
+            Client client,
+            PreparedProgram program,
+            List<@Nullable Object> parameters,
+            ZoneId zone,
+            long millis) {
+        Deadline deadline = Deadline.after(TimeUnit.MILLISECONDS.toNanos(millis));
+        try {
+            CompletableFuture<Result> call =
+                    client.start(program, parameters, zone, deadline, retries);
+            var unused =
+                    call.exceptionally(
+                            failure -> {
+                                deadline.cancel();
+                                return null;
+                            });
+            return call;
+        } catch (ClientException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    /** Returns the error that a client sees for the failure of a draw or a call. */
+    public static SQLException error(Throwable failure, PreparedProgram program) {
+        return Errors.of(
+                failure instanceof ClientException e
+                        ? NamePositions.placed(e, program)
+                        : ClientException.internal(failure));
     }
 
     /** Runs the retries of draws that began without a thread. It accepts every task. */

@@ -2,11 +2,9 @@ package io.nextval.server.endpoint.postgres;
 
 import io.netty.channel.Channel;
 import io.nextval.client.ClientException;
-import io.nextval.client.calls.Client;
 import io.nextval.client.calls.DrawListener;
 import io.nextval.client.calls.PendingDraw;
 import io.nextval.client.calls.PreparedProgram;
-import io.nextval.jdbc.connection.NamePositions;
 import io.nextval.jdbc.connection.NextvalConnection;
 import io.nextval.jdbc.rows.Session;
 import io.nextval.jdbc.values.Errors;
@@ -18,6 +16,7 @@ import io.nextval.server.endpoint.postgres.protocol.MalformedException;
 import io.nextval.server.endpoint.postgres.protocol.ProtocolErrors;
 import io.nextval.sql.error.SqlState;
 import io.nextval.wire.Notice;
+import io.nextval.wire.Result;
 import io.nextval.wire.Retry;
 import io.nextval.wire.program.SessionAction;
 
@@ -26,11 +25,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.sql.SQLException;
-import java.time.ZoneId;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 
@@ -113,12 +112,10 @@ final class Conversation {
     /** How often the turn has returned. */
     private long turns;
 
-    private volatile @Nullable PendingDraw drawing;
+    /** Cancels the draw or call that holds the turn without a thread; null if there is none. */
+    private volatile @Nullable Runnable pending;
 
-    /** Whether several statements share that draw. */
-    private boolean drawsForMany;
-
-    /** Whether a cancel has arrived during such a draw, and applies to the statement after it. */
+    /** Whether a cancel has arrived during a shared draw, and applies to the statement after it. */
     private boolean cancelDeferred;
 
     Conversation(
@@ -234,7 +231,7 @@ final class Conversation {
     void abort(Runnable farewell) {
         if (ended) {
             return;
-        } else if (!busy || drawing != null) {
+        } else if (!busy || pending != null) {
             finish(farewell);
         } else {
             ended = true;
@@ -337,32 +334,16 @@ final class Conversation {
         return next;
     }
 
-    /**
-     * Gives the turn to a draw of up to {@code count} numbers, or of a key's, which needs no
-     * thread.
-     */
-    void draw(
-            PreparedProgram program,
-            List<@Nullable Object> parameters,
-            int count,
-            Next<long[]> next)
-            throws SQLException {
-        boolean keyed = program.isNumberOfKey();
-        ZoneId zone = session.zone();
-        Client client = connection.client();
+    /** Gives the turn to a draw of up to {@code count} numbers, which needs no thread. */
+    void draw(PreparedProgram program, int count, Next<long[]> next) {
         DrawListener listener =
                 new DrawListener() {
                     @Override
                     public void take(long sequenceId, long[] values, List<Notice> warnings) {
                         resume(
                                 () -> {
-                                    if (!keyed) {
-                                        session.numbers()
-                                                .drew(
-                                                        program,
-                                                        sequenceId,
-                                                        values[values.length - 1]);
-                                    }
+                                    session.numbers()
+                                            .drew(program, sequenceId, values[values.length - 1]);
                                     warn(warnings);
                                     next.accept(values);
                                 });
@@ -373,26 +354,40 @@ final class Conversation {
                         // A quota that refuses the batch may still allow one number.
                         resume(
                                 count > 1 && failure.retry() == Retry.NEVER
-                                        ? () -> draw(program, parameters, 1, next)
-                                        : () ->
-                                                Conversation.this.fail(
-                                                        Errors.of(
-                                                                keyed
-                                                                        ? NamePositions.placed(
-                                                                                failure, program)
-                                                                        : failure)));
+                                        ? () -> draw(program, 1, next)
+                                        : () -> Conversation.this.fail(Errors.of(failure)));
                     }
                 };
         PendingDraw draw =
                 gateway.draw(program, count, StartupHandshake.STATEMENT_MILLIS, listener);
         busy = true;
-        drawing = draw;
-        drawsForMany = count > 1;
-        if (keyed) {
-            draw.start(client, program, parameters, zone);
-        } else {
-            draw.start();
-        }
+        pending = count > 1 ? () -> cancelShared(draw) : draw::cancel;
+        draw.start();
+    }
+
+    /** Gives the turn to a call that a server answers with one value, which needs no thread. */
+    void call(PreparedProgram program, List<@Nullable Object> parameters, Next<Result> next)
+            throws SQLException {
+        CompletableFuture<Result> call =
+                gateway.call(
+                        connection.client(),
+                        program,
+                        parameters,
+                        session.zone(),
+                        StartupHandshake.STATEMENT_MILLIS);
+        busy = true;
+        pending = () -> call.completeExceptionally(ClientException.cancelled());
+        var unused =
+                call.whenComplete(
+                        (result, problem) ->
+                                resume(
+                                        () -> {
+                                            if (problem != null) {
+                                                throw Gateway.error(problem, program);
+                                            }
+                                            warn(result.notices());
+                                            next.accept(result);
+                                        }));
     }
 
     private void warn(List<Notice> warnings) {
@@ -412,7 +407,7 @@ final class Conversation {
         onEventLoop(
                 () -> {
                     busy = false;
-                    drawing = null;
+                    pending = null;
                     turns++;
                     if (ended) {
                         if (whenAborted != null) {
@@ -492,9 +487,14 @@ final class Conversation {
 
     /** Cancels the running statement, if any. Thread-safe. */
     void cancel() {
-        PendingDraw draw = drawing;
-        if (draw != null) {
-            onEventLoop(() -> cancelDraw(draw));
+        Runnable cancel = pending;
+        if (cancel != null) {
+            onEventLoop(
+                    () -> {
+                        if (cancel.equals(pending)) {
+                            cancel.run();
+                        }
+                    });
         }
         try {
             run.cancel();
@@ -507,8 +507,8 @@ final class Conversation {
      * The numbers of a shared draw that is in flight would be a gap, so only a second cancel
      * abandons them.
      */
-    private void cancelDraw(PendingDraw draw) {
-        if (draw == drawing && drawsForMany && !cancelDeferred && !ended) {
+    private void cancelShared(PendingDraw draw) {
+        if (!cancelDeferred && !ended) {
             cancelDeferred = !draw.withdraw();
         } else {
             draw.cancel();

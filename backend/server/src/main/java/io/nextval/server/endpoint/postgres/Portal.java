@@ -7,11 +7,13 @@ import io.nextval.server.endpoint.postgres.protocol.FrontendMessage;
 import io.nextval.server.endpoint.postgres.protocol.ProtocolErrors;
 import io.nextval.server.endpoint.postgres.protocol.ValueType;
 import io.nextval.sql.error.SqlState;
+import io.nextval.wire.Program;
 import io.nextval.wire.program.NameArgument;
 
 import org.jspecify.annotations.Nullable;
 
 import java.sql.SQLException;
+import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -139,6 +141,22 @@ final class Portal {
             names.add(new NameArgument(parameter, name.toString()));
         }
         return names;
+    }
+
+    /** Returns the values as a server takes them; null if the driver must convert one. */
+    @Nullable List<@Nullable Object> plainValues(Program program) {
+        List<@Nullable Object> plain = new ArrayList<>(values.size());
+        for (Object value : values) {
+            if (value instanceof String || value instanceof Long) {
+                plain.add(value);
+            } else if (value instanceof LocalDate
+                    && program.parameterTypes().get(plain.size()).equals("date")) {
+                plain.add(value.toString());
+            } else {
+                return null;
+            }
+        }
+        return plain;
     }
 
     /** Counts the rows of a query in the session's memory until {@link #end}. */

@@ -8,6 +8,7 @@ import io.nextval.jdbc.rows.Session;
 import io.nextval.server.endpoint.postgres.protocol.BackendWriter;
 import io.nextval.server.endpoint.postgres.protocol.FrontendMessage;
 import io.nextval.server.endpoint.postgres.protocol.ProtocolErrors;
+import io.nextval.server.endpoint.postgres.protocol.ValueType;
 import io.nextval.sql.Parser;
 import io.nextval.sql.error.SqlException;
 import io.nextval.sql.error.SqlState;
@@ -288,31 +289,18 @@ final class QueryFlow {
         for (int i = 0; columns != null && i < columns.size(); i++) {
             boolean unused = Portal.isBinary(portal.formats, i); // before a number is drawn
         }
-        PreparedProgram single = portal.done ? null : singleDraw(portal);
-        if (single != null) {
+        PreparedProgram single = portal.done ? null : singleValue(portal);
+        List<@Nullable Object> values =
+                single == null ? null : portal.plainValues(single.program());
+        if (single != null && values != null) {
             portal.done = true;
             if (name == null) {
                 BackendWriter.rowDescription(output.buffer(), single.columns(), TEXT);
             }
-            if ("".equals(name)
-                    && !single.isNumberOfKey()
-                    && !single.sequences().get(0).hasCache()) {
-                // The rest of this read may repeat the statement.
-                conversation.later(
-                        () ->
-                                draw(
-                                        single,
-                                        portal,
-                                        rowsMax,
-                                        1
-                                                + pipeline.repetitions(
-                                                        conversation.waiting(),
-                                                        portal,
-                                                        rowsMax,
-                                                        session.zone()),
-                                        next));
+            if (single.isServerCall()) {
+                call(single, portal, values, rowsMax, next);
             } else {
-                draw(single, portal, rowsMax, 1, next);
+                draw(single, portal, rowsMax, "".equals(name), next);
             }
             return;
         }
@@ -325,20 +313,55 @@ final class QueryFlow {
                 });
     }
 
-    private void draw(
-            PreparedProgram program, Portal portal, int rowsMax, int count, Conversation.Step next)
+    private void call(
+            PreparedProgram program,
+            Portal portal,
+            List<@Nullable Object> values,
+            int rowsMax,
+            Conversation.Step next)
             throws SQLException {
+        conversation.call(
+                program,
+                values,
+                result -> {
+                    ByteBuf out = output.buffer();
+                    int start = BackendWriter.beginRow(out, 1);
+                    ValueType.of(program.columns().get(0).typeName())
+                            .write(
+                                    out,
+                                    result.rows().get(0).get(0),
+                                    Portal.isBinary(portal.formats, 0),
+                                    session.zone());
+                    BackendWriter.endRow(out, start);
+                    completeOne(portal, rowsMax);
+                    next.run();
+                });
+    }
+
+    /** The messages that have arrived may repeat the unnamed portal, and then share its draw. */
+    private void draw(
+            PreparedProgram program,
+            Portal portal,
+            int rowsMax,
+            boolean unnamed,
+            Conversation.Step next) {
+        int repetitions =
+                unnamed && !program.sequences().get(0).hasCache()
+                        ? pipeline.repetitions(
+                                conversation.waiting(), portal, rowsMax, session.zone())
+                        : 0;
         conversation.draw(
                 program,
-                portal.values,
-                count,
+                1 + repetitions,
                 values -> {
                     for (int i = 0; i < values.length; i++) {
                         if (i > 0) {
                             Pipeline.answerUpToExecute(
                                     conversation::takeWaiting, portal, output.buffer());
                         }
-                        drew(portal, values[i], rowsMax == 1);
+                        BackendWriter.dataRow(
+                                output.buffer(), values[i], Portal.isBinary(portal.formats, 0));
+                        completeOne(portal, rowsMax);
                     }
                     next.run();
                 });
@@ -406,8 +429,8 @@ final class QueryFlow {
         conversation.later(next);
     }
 
-    /** The portal's program if it only draws one number, as nearly all do, and needs no checks. */
-    private @Nullable PreparedProgram singleDraw(Portal portal) throws SQLException {
+    /** The portal's program if it returns one value, as nearly all do, and needs no checks. */
+    private @Nullable PreparedProgram singleValue(Portal portal) throws SQLException {
         SqlText text = portal.statement.text();
         if (text == null
                 || conversation.inFailedTransaction()
@@ -423,19 +446,17 @@ final class QueryFlow {
         }
         return program != null
                         && (program.shape() == PreparedProgram.Shape.ONE_VALUE
-                                || program.plainKey(portal.values) != null)
+                                || program.isServerCall())
                         && program.program().notices().isEmpty()
                 ? program
                 : null;
     }
 
     /** At its row limit a portal is suspended, even if no row is left. */
-    private void drew(Portal portal, long value, boolean atLimit) throws SQLException {
+    private void completeOne(Portal portal, int rowsMax) {
         portal.completed = true;
         ByteBuf out = output.buffer();
-
-        BackendWriter.dataRow(out, value, Portal.isBinary(portal.formats, 0));
-        if (atLimit) {
+        if (rowsMax == 1) {
             BackendWriter.plain(out, 's');
         } else {
             BackendWriter.selectedOne(out);

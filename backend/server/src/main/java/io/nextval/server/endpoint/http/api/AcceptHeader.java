@@ -7,9 +7,13 @@ import org.jspecify.annotations.Nullable;
 
 import java.sql.SQLException;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /** Parses the Accept header. Stateless. */
 final class AcceptHeader {
+    private static final Pattern JSON = Pattern.compile("application/(json|\\*|.*\\+json)");
+    private static final Pattern WEIGHT = Pattern.compile("q=[01](\\.[0-9]{0,3})?");
+
     private AcceptHeader() {}
 
     /** Returns the writer for a response in JSON, or null if the client prefers text. */
@@ -31,7 +35,7 @@ final class AcceptHeader {
             double weight = weight(parts);
             if (weight > best) {
                 best = weight;
-                prefersJson = parts[0].strip().matches("application/(json|\\*|.*\\+json)");
+                prefersJson = JSON.matcher(parts[0].strip()).matches();
             }
         }
         return prefersJson;
@@ -40,7 +44,7 @@ final class AcceptHeader {
     private static double weight(String[] parts) {
         for (int i = 1; i < parts.length; i++) {
             String parameter = parts[i].strip();
-            if (parameter.matches("q=[01](\\.[0-9]{0,3})?")) {
+            if (WEIGHT.matcher(parameter).matches()) {
                 return Double.parseDouble(parameter.substring(2));
             }
         }

@@ -96,8 +96,8 @@ final class ApiErrors {
     private static String advice(AuthorizedRequest request) {
         String call = request.path().get(request.path().size() - 1);
         if (!request.method().equals("POST")
-                || call.equals(AccountOperation.SETTLE)
-                || call.equals(AccountOperation.VOID)) {
+                || call.equals(AccountRequest.SETTLE)
+                || call.equals(AccountRequest.VOID)) {
             return "retry the request; it is idempotent";
         }
         return IdempotencyKey.isIn(request)

@@ -5,9 +5,11 @@ import org.jspecify.annotations.Nullable;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
 
 /**
  * The parameters {@code series} and {@code on_date} of a request, as named arguments of a SQL call.
@@ -50,8 +52,9 @@ record CounterArguments(@Nullable String series, @Nullable String date) {
     }
 
     List<String> values(String... first) {
-        return Stream.concat(Stream.of(first), Stream.of(series, date))
-                .filter(Objects::nonNull)
-                .toList();
+        List<String> all = new ArrayList<>(Arrays.asList(first));
+        Collections.addAll(all, series, date);
+        all.removeIf(Objects::isNull);
+        return all;
     }
 }

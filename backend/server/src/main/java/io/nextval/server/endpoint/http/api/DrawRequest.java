@@ -9,22 +9,18 @@ import org.jspecify.annotations.Nullable;
 
 import java.sql.SQLException;
 import java.sql.SQLWarning;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.StringJoiner;
 import java.util.stream.Stream;
 
-/**
- * The validated parameters of a draw, with its statement and the form of its reply.
- *
- * @param values the statement's text parameters, beginning with the sequence's name
- * @param count its last parameter; null for a single number
- */
+/** The validated parameters of {@code POST /v1/sequences/NAME/next} or {@code …/nextcode}. */
 record DrawRequest(
-        String sql,
-        List<String> values,
-        @Nullable Long count,
-        boolean asCode,
-        @Nullable Json json) {
+        String sql, List<String> values, @Nullable Long count, boolean asCode, @Nullable Json json)
+        implements Call {
+    static final String NEXT = "next";
+    static final String NEXTCODE = "nextcode";
+
     private static final String COUNT = "count";
     private static final List<String> OF_CODE =
             List.of(IdempotencyKey.PARAMETER, CounterArguments.SERIES, CounterArguments.DATE);
@@ -33,7 +29,7 @@ record DrawRequest(
 
     static DrawRequest of(AuthorizedRequest request) throws SQLException {
         String name = request.path().get(1);
-        boolean asCode = request.path().get(2).equals(DrawOperation.NEXTCODE);
+        boolean asCode = request.path().get(2).equals(NEXTCODE);
         Parameters parameters = new Parameters(request.parameters());
         parameters.allow(asCode ? OF_CODE : OF_NUMBER);
         String key = IdempotencyKey.of(request, parameters);
@@ -66,20 +62,22 @@ record DrawRequest(
         return new DrawRequest(counter.sql(call), counter.values(name, key), null, asCode, json);
     }
 
-    /** The reply for the drawn numbers, or for the one text of {@code nextcode}. */
-    HttpReply reply(List<?> drawn, @Nullable SQLWarning warning) {
+    @Override
+    public HttpReply reply(List<?> drawn, @Nullable SQLWarning warning) {
         if (asCode) {
             return CodeOperation.reply(String.valueOf(drawn.get(0)), json, warning);
         }
-        List<Long> numbers = drawn.stream().map(Long.class::cast).toList();
+        List<Long> numbers = new ArrayList<>(drawn.size());
+        drawn.forEach(number -> numbers.add((Long) number));
         return WarningHeader.add(
                 json != null ? asJson(json, numbers, count == null, warning) : text(numbers),
                 warning);
     }
 
     private static HttpReply text(List<Long> numbers) {
-        return HttpReply.text(
-                200, numbers.stream().map(String::valueOf).collect(Collectors.joining("\n")));
+        StringJoiner lines = new StringJoiner("\n");
+        numbers.forEach(number -> lines.add(number.toString()));
+        return HttpReply.text(200, lines.toString());
     }
 
     private static HttpReply asJson(

@@ -8,10 +8,10 @@ import org.jspecify.annotations.Nullable;
 
 import java.sql.SQLDataException;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /** The parameters of one call. An invalid parameter causes error 22023. */
 final class Parameters {
@@ -26,7 +26,8 @@ final class Parameters {
 
     /** Rejects all other parameters, because an ignored typo would be noticed too late. */
     void allow(Collection<String> ofCall) throws SQLDataException {
-        List<String> known = Stream.concat(ofCall.stream(), Stream.of(NUMBERS)).toList();
+        List<String> known = new ArrayList<>(ofCall);
+        known.add(NUMBERS);
         for (Map.Entry<String, List<String>> each : given.entrySet()) {
             String name = each.getKey();
             if (!known.contains(name)) {

@@ -21,7 +21,7 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Routes the API requests under {@code /v1/sequences}. The HTTP port calls it on its event loop;
- * each request but a draw then waits for the cluster on a gateway thread.
+ * each request but a {@link Call} then waits for the cluster on a gateway thread.
  */
 public final class SequenceApi implements HttpHandler {
     /**
@@ -80,13 +80,10 @@ public final class SequenceApi implements HttpHandler {
                     .with("Allow", allowed)
                     .now();
         }
-        boolean draws =
-                request.path().size() == 3
-                        && List.of(DrawOperation.NEXT, DrawOperation.NEXTCODE)
-                                .contains(request.path().get(2));
-        CompletableFuture<HttpReply> drawn =
-                draws ? DrawOperation.withoutThread(gateway, request) : null;
-        return (drawn != null ? drawn : gateway.run(WAIT_MILLIS, () -> execute(request, operation)))
+        boolean calls = request.path().size() == 3 && Call.PATHS.contains(request.path().get(2));
+        CompletableFuture<HttpReply> begun =
+                calls ? CallOperation.withoutThread(gateway, request) : null;
+        return (begun != null ? begun : gateway.run(WAIT_MILLIS, () -> execute(request, operation)))
                 .exceptionally(problem -> ApiErrors.answer(problem, request));
     }
 
@@ -112,13 +109,10 @@ public final class SequenceApi implements HttpHandler {
 
     private static Map<String, Operation> calls(
             String name, String call, AuthorizedRequest request) {
+        if (Call.PATHS.contains(call)) {
+            return Map.of("POST", connection -> CallOperation.run(connection, request));
+        }
         return switch (call) {
-            case DrawOperation.NEXT, DrawOperation.NEXTCODE ->
-                    Map.of("POST", connection -> DrawOperation.run(connection, request));
-            case AccountOperation.SETTLE, AccountOperation.VOID ->
-                    Map.of(
-                            "POST",
-                            connection -> AccountOperation.run(connection, name, call, request));
             case "number_of" ->
                     Map.of("GET", connection -> CodeOperation.numberOf(connection, name, request));
             case "peekcode" ->

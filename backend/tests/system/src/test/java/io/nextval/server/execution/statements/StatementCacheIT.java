@@ -80,6 +80,23 @@ class StatementCacheIT {
         }
     }
 
+    @Test
+    void compilesTextsThatDifferInTheirKeysOnce() throws SQLException {
+        try (LiveNode node = new LiveNode(directory);
+                Connection connection = node.connect("app");
+                Statement statement = connection.createStatement()) {
+            statement.execute("CREATE SEQUENCE s WITH SERIES");
+            long parses = node.parses();
+            long compiles = node.asked(Compile.class);
+            for (int i = 1; i <= EXECUTIONS; i++) {
+                String sql = "SELECT number_for('s', 'order " + i + "', series => 'acme')";
+                assertThat(value(statement.executeQuery(sql))).isEqualTo(i);
+            }
+            assertThat(node.parses() - parses).as("texts that were parsed").isEqualTo(1);
+            assertThat(node.asked(Compile.class) - compiles).isEqualTo(1);
+        }
+    }
+
     private static List<Long> drawPrepared(Connection connection) throws SQLException {
         List<Long> drawn = new ArrayList<>();
         try (PreparedStatement next = connection.prepareStatement("SELECT NEXT VALUE FOR hot")) {

@@ -33,14 +33,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.function.IntFunction;
 
-/** Every kind of draw over HTTP gives the same replies with and without a worker thread. */
+/** Every kind of call over HTTP gives the same replies with and without a worker thread. */
 @Timeout(180)
-final class DrawOperationIT {
+final class CallOperationIT {
     private static final GatewayUser USER = new GatewayUser(SessionUser.nobody(""), Password.NONE);
     private static final int DRAWS_MAX = 100;
 
     @Test
-    void everyKindOfDrawRunsWithoutAWorkerThread(@TempDir Path directory) throws Exception {
+    void everyKindOfCallRunsWithoutAWorkerThread(@TempDir Path directory) throws Exception {
         HostPort any = new HostPort("127.0.0.1", 0);
         try (Node node =
                         Node.start(
@@ -65,6 +65,8 @@ final class DrawOperationIT {
                     "WITH SERIES PER YEAR FORMAT '{YYYY}-{N}'",
                     "nextcode?series=a&on_date=2026-03-01&key=k%d",
                     n -> "2026-" + n);
+            check(gateway, "WITH ACCOUNTS", "settle?number=%d", n -> "1");
+            check(gateway, "WITH ACCOUNTS", "void?number=%d&reason=test", n -> "1");
         }
     }
 
@@ -75,7 +77,11 @@ final class DrawOperationIT {
         try (Connection connection = gateway.open(USER, "http", 60_000);
                 Statement statement = connection.createStatement()) {
             statement.execute("CREATE SEQUENCE s " + options);
-            assertThat(text(DrawOperation.run(connection, request(call, 1))))
+            if (call.contains("number=")) {
+                statement.execute(
+                        "SELECT max(nextval('s')) FROM generate_series(1, " + DRAWS_MAX + ")");
+            }
+            assertThat(text(CallOperation.run(connection, request(call, 1))))
                     .isEqualTo(expected.apply(1));
             // A draw continues on a thread if its reply is slow, as on a busy machine.
             long tasks = -1;
@@ -95,7 +101,7 @@ final class DrawOperationIT {
     }
 
     private static CompletableFuture<HttpReply> start(Gateway gateway, String call, int n) {
-        return Objects.requireNonNull(DrawOperation.withoutThread(gateway, request(call, n)), call);
+        return Objects.requireNonNull(CallOperation.withoutThread(gateway, request(call, n)), call);
     }
 
     private static AuthorizedRequest request(String call, int n) {

@@ -7,34 +7,23 @@ import io.nextval.sql.error.SqlState;
 
 import org.jspecify.annotations.Nullable;
 
-import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/**
- * Implements {@code POST /v1/sequences/NAME/settle} and {@code …/void}. Stateless; blocks on a
- * gateway thread.
- */
-final class AccountOperation {
+/** The validated parameters of {@code POST /v1/sequences/NAME/settle} or {@code …/void}. */
+record AccountRequest(String sql, List<String> values, @Nullable Json json) implements Call {
     static final String SETTLE = "settle";
     static final String VOID = "void";
     private static final String CODE = "code";
     private static final String NUMBER = "number";
     private static final String REASON = "reason";
 
-    private AccountOperation() {}
-
-    /**
-     * @param function {@link #SETTLE} or {@link #VOID}
-     */
-    static HttpReply run(
-            Connection connection, String name, String function, AuthorizedRequest request)
-            throws SQLException {
+    static AccountRequest of(AuthorizedRequest request) throws SQLException {
+        String name = request.path().get(1);
+        String function = request.path().get(2);
         Parameters parameters = new Parameters(request.parameters());
         List<String> allowed =
                 List.of(
@@ -66,16 +55,14 @@ final class AccountOperation {
                         .filter(Objects::nonNull)
                         .map(String::valueOf)
                         .toArray(String[]::new);
-        try (PreparedStatement statement =
-                        CounterArguments.of(parameters).prepare(connection, call, values);
-                ResultSet row = statement.executeQuery()) {
-            row.next();
-            return reply(row.getLong(1), statement.getWarnings(), json);
-        }
+        CounterArguments counter = CounterArguments.of(parameters);
+        return new AccountRequest(counter.sql(call), counter.values(values), json);
     }
 
     /** The count says whether the call was a repetition, so the notice about that is left out. */
-    private static HttpReply reply(long changed, @Nullable SQLWarning first, @Nullable Json json) {
+    @Override
+    public HttpReply reply(List<?> column, @Nullable SQLWarning first) {
+        long changed = (Long) column.get(0);
         SQLWarning warning =
                 first == null || SqlState.SUCCESSFUL_COMPLETION.equals(first.getSQLState())
                         ? null

@@ -5,8 +5,6 @@ import io.nextval.client.Deadline;
 import io.nextval.client.calls.Clients;
 import io.nextval.client.calls.DrawListener;
 import io.nextval.client.calls.PreparedProgram;
-import io.nextval.jdbc.connection.NamePositions;
-import io.nextval.jdbc.values.Errors;
 import io.nextval.server.config.ServerLimits;
 import io.nextval.server.endpoint.gateway.Gateway;
 import io.nextval.server.endpoint.gateway.GatewayUser;
@@ -22,6 +20,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -29,22 +28,19 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
 
-/** Implements {@code POST /v1/sequences/NAME/next} and {@code nextcode}. Stateless. */
-final class DrawOperation {
-    static final String NEXT = "next";
-    static final String NEXTCODE = "nextcode";
-
-    private DrawOperation() {}
+/** Runs a {@link Call}. Stateless. */
+final class CallOperation {
+    private CallOperation() {}
 
     /**
-     * Starts a draw. Returns null if the request needs {@link #run}: it is invalid, or its user or
+     * Starts a call. Returns null if the request needs {@link #run}: it is invalid, or its user or
      * its statement is new to this node.
      */
     static @Nullable CompletableFuture<HttpReply> withoutThread(
             Gateway gateway, AuthorizedRequest request) {
-        DrawRequest draw;
+        Call call;
         try {
-            draw = DrawRequest.of(request);
+            call = Call.of(request);
         } catch (SQLException invalid) {
             return null;
         }
@@ -53,31 +49,27 @@ final class DrawOperation {
         if (lease == null) {
             return null;
         }
-        List<NameArgument> name = List.of(new NameArgument(1, draw.values().get(0)));
-        PreparedProgram program = lease.client().known("public", draw.sql(), name);
+        List<NameArgument> name = List.of(new NameArgument(1, call.values().get(0)));
+        PreparedProgram program = lease.client().known("public", call.sql(), name);
         if (program == null || !program.program().notices().isEmpty()) {
             lease.close();
             return null;
         }
-        Reply reply = new Reply(lease, draw, program, new CompletableFuture<>());
-        try {
-            start(gateway, reply);
-        } catch (ClientException e) {
-            reply.fail(e);
-        }
+        Reply reply = new Reply(lease, call, program, new CompletableFuture<>());
+        start(gateway, reply);
         return reply.future();
     }
 
-    private static void start(Gateway gateway, Reply reply) throws ClientException {
+    private static void start(Gateway gateway, Reply reply) {
         PreparedProgram program = reply.program();
         long millis = ServerLimits.HTTP_CALL_MILLIS.value();
         if (program.shape() == PreparedProgram.Shape.ONE_VALUE) {
             gateway.draw(program, 1, millis, reply).start();
             return;
         }
-        Deadline deadline = Deadline.after(TimeUnit.MILLISECONDS.toNanos(millis));
-        Long count = reply.draw().count();
+        Long count = reply.call().count();
         if (count != null) {
+            Deadline deadline = Deadline.after(TimeUnit.MILLISECONDS.toNanos(millis));
             reply.after(
                     program.sequences().get(0).start(count, deadline, gateway.retries()),
                     granted ->
@@ -86,16 +78,16 @@ final class DrawOperation {
                                     LongStream.range(0, count).map(granted::value).toArray(),
                                     granted.notices()));
         } else {
-            List<@Nullable Object> values = new ArrayList<>(reply.draw().values());
+            List<@Nullable Object> values = new ArrayList<>(reply.call().values());
             reply.after(
-                    reply.lease().client().start(program, values, deadline, gateway.retries()),
+                    gateway.call(reply.lease().client(), program, values, ZoneOffset.UTC, millis),
                     result -> reply.complete(result.rows().get(0), result.notices()));
         }
     }
 
     private record Reply(
             Clients.Lease lease,
-            DrawRequest draw,
+            Call call,
             PreparedProgram program,
             CompletableFuture<HttpReply> future)
             implements DrawListener {
@@ -119,40 +111,40 @@ final class DrawOperation {
             complete(LongStream.of(values).boxed().toList(), warnings);
         }
 
-        void complete(List<?> drawn, List<Notice> warnings) {
+        void complete(List<?> column, List<Notice> warnings) {
             lease.close();
             SQLWarning warning =
                     warnings.isEmpty()
                             ? null
                             : new SQLWarning(warnings.get(0).message(), warnings.get(0).sqlState());
-            future.complete(draw.reply(drawn, warning));
+            future.complete(call.reply(column, warning));
         }
 
         @Override
         public void fail(ClientException failure) {
             lease.close();
-            future.completeExceptionally(Errors.of(NamePositions.placed(failure, program)));
+            future.completeExceptionally(Gateway.error(failure, program));
         }
     }
 
     /** Blocks on a gateway thread. */
     static HttpReply run(Connection connection, AuthorizedRequest request) throws SQLException {
-        DrawRequest draw = DrawRequest.of(request);
-        try (PreparedStatement statement = connection.prepareStatement(draw.sql())) {
-            for (int i = 0; i < draw.values().size(); i++) {
-                statement.setString(i + 1, draw.values().get(i));
+        Call call = Call.of(request);
+        try (PreparedStatement statement = connection.prepareStatement(call.sql())) {
+            for (int i = 0; i < call.values().size(); i++) {
+                statement.setString(i + 1, call.values().get(i));
             }
-            Long count = draw.count();
+            Long count = call.count();
             if (count != null) {
                 statement.setLong(2, count);
             }
-            List<Object> drawn = new ArrayList<>();
+            List<Object> column = new ArrayList<>();
             try (ResultSet rows = statement.executeQuery()) {
                 while (rows.next()) {
-                    drawn.add(rows.getObject(1));
+                    column.add(rows.getObject(1));
                 }
             }
-            return draw.reply(drawn, statement.getWarnings());
+            return call.reply(column, statement.getWarnings());
         }
     }
 }
