@@ -86,12 +86,13 @@ public final class ClientActivity {
     /** Returns the counters of a client, without counting a connection. */
     public synchronized Counts of(
             String protocol, String user, String application, String address) {
+        int colon = address.lastIndexOf(':');
         Client client =
                 new Client(
                         protocol,
                         shortened(user),
                         shortened(application),
-                        address.replaceFirst(":\\d+$", ""));
+                        address.substring(0, colon < 0 ? address.length() : colon));
         String name = client.user();
         if (clients.size() >= CLIENTS_PER_USER_MAX
                 && !clients.containsKey(client)

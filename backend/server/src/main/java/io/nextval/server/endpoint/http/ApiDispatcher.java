@@ -6,16 +6,15 @@ import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpUtil;
 import io.nextval.server.endpoint.gateway.GatewayUser;
-import io.nextval.server.endpoint.listener.ClientAddresses;
 import io.nextval.server.instruments.ClientActivity;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 
 /**
  * Decodes API requests and passes those that {@link HttpAuthorizer} allows to the API's handler.
@@ -86,7 +85,7 @@ final class ApiDispatcher {
                         "http",
                         client.user().userName(),
                         request.headers().get(HttpHeaderNames.USER_AGENT, ""),
-                        ClientAddresses.connection(channel).address())
+                        HttpAuthorizer.client(channel).address())
                 .call();
         return handler.handle(
                 new AuthorizedRequest(
@@ -105,6 +104,8 @@ final class ApiDispatcher {
     }
 
     private static List<String> path(String encoded) {
-        return Stream.of(encoded.split("/", -1)).map(UrlEncoding::decode).toList();
+        String[] segments = encoded.split("/", -1);
+        Arrays.setAll(segments, i -> UrlEncoding.decode(segments[i]));
+        return List.of(segments);
     }
 }

@@ -5,17 +5,26 @@ import io.netty.util.NetUtil;
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Checks the Host header, with or without a port number. Stateless. */
 final class HostHeader {
+    private static final Pattern WELL_FORMED =
+            Pattern.compile("([A-Za-z0-9._-]+|\\[[0-9A-Fa-f:.]+])(:[0-9]{1,5})?");
+    private static final Pattern PRIVATE =
+            Pattern.compile("(?i)[^.]+|.+\\.(internal|local|localhost|svc)\\.?");
+    private static final Pattern PORT = Pattern.compile(":[0-9]*$");
+
     private HostHeader() {}
 
     /** Returns true for an IP address or localhost, neither of which DNS rebinding can abuse. */
     static boolean isAddressOrLocalhost(@Nullable String header) {
-        if (header == null || !isWellFormed(header)) {
+        Matcher parts = WELL_FORMED.matcher(header == null ? "" : header);
+        if (!parts.matches()) {
             return false;
         }
-        String host = header.replaceFirst(":[0-9]*$", "");
+        String host = parts.group(1);
         return host.equalsIgnoreCase("localhost")
                 || NetUtil.isValidIpV4Address(host)
                 || (host.startsWith("[")
@@ -33,14 +42,12 @@ final class HostHeader {
         if (header == null || own.contains("*") || isAddressOrLocalhost(header)) {
             return true; // a browser always sends the header
         }
-        String host = header.replaceFirst(":[0-9]*$", "");
-        return host.matches("(?i)[^.]+|.+\\.(internal|local|localhost|svc)\\.?")
-                || own.stream().anyMatch(host::equalsIgnoreCase);
+        String host = PORT.matcher(header).replaceFirst("");
+        return PRIVATE.matcher(host).matches() || own.stream().anyMatch(host::equalsIgnoreCase);
     }
 
     /** Returns true if the header is a syntactically valid host with an optional port. */
     static boolean isWellFormed(@Nullable String header) {
-        return header != null
-                && header.matches("[A-Za-z0-9._-]+(:[0-9]{1,5})?|\\[[0-9A-Fa-f:.]+](:[0-9]{1,5})?");
+        return header != null && WELL_FORMED.matcher(header).matches();
     }
 }

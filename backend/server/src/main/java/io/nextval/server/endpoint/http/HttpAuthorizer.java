@@ -44,6 +44,9 @@ final class HttpAuthorizer implements AutoCloseable {
     private static final AttributeKey<Boolean> AUDITED =
             AttributeKey.valueOf(HttpAuthorizer.class, "audited");
 
+    private static final AttributeKey<LoginConnection> CLIENT =
+            AttributeKey.valueOf(HttpAuthorizer.class, "client");
+
     private final boolean loopback;
     private final SecurityConfig security;
     private final Authenticator authenticator;
@@ -85,7 +88,7 @@ final class HttpAuthorizer implements AutoCloseable {
         // replace a client certificate.
         boolean certificate = !open && authenticator.auth() == Auth.CERT;
         return byPassword(
-                ClientAddresses.connection(channel),
+                client(channel),
                 request.headers(),
                 certificate ? user -> logIn(channel, request, handler) : handler);
     }
@@ -102,7 +105,7 @@ final class HttpAuthorizer implements AutoCloseable {
         boolean changes =
                 !HttpMethod.GET.equals(request.method())
                         && !HttpMethod.HEAD.equals(request.method());
-        LoginConnection from = ClientAddresses.connection(channel);
+        LoginConnection from = client(channel);
         boolean login = authenticator.auth() != Auth.TRUST;
         if (changes && CsrfCheck.isCrossSite(request.headers(), from.tls(), login)) {
             return HttpReply.text(403, "cross-site requests are not allowed").now();
@@ -119,6 +122,19 @@ final class HttpAuthorizer implements AutoCloseable {
                         ? Password.NONE
                         : Password.of(given.password());
         return logIn(channel, request, user -> handler.apply(new GatewayUser(user, password)));
+    }
+
+    /**
+     * Describes the connection once for all its requests, unless the client is a node, which may
+     * leave the cluster.
+     */
+    static LoginConnection client(Channel channel) {
+        LoginConnection client = channel.attr(CLIENT).get();
+        if (client == null) {
+            client = ClientAddresses.connection(channel);
+            channel.attr(CLIENT).set(client.node() ? null : client);
+        }
+        return client;
     }
 
     /** Returns the rejection that applies to every user, or null if there is none. */
@@ -145,14 +161,14 @@ final class HttpAuthorizer implements AutoCloseable {
                     "only health checks are served without authentication; set"
                             + " auth=scram, or http=127.0.0.1:7652 for local access");
         }
-        return ClientAddresses.connection(channel).tls() ? null : withoutTls(request);
+        return client(channel).tls() ? null : withoutTls(request);
     }
 
     private CompletableFuture<HttpReply> logIn(
             Channel channel,
             HttpRequest request,
             Function<SessionUser, CompletableFuture<HttpReply>> handler) {
-        LoginConnection from = ClientAddresses.connection(channel);
+        LoginConnection from = client(channel);
         return authenticator.auth() == Auth.CERT
                 ? byCertificate(channel, from, handler)
                 : byPassword(from, request.headers(), handler);

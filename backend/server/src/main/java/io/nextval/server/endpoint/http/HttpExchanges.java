@@ -5,8 +5,10 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
+import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpObject;
@@ -17,6 +19,7 @@ import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
+import io.netty.util.AsciiString;
 import io.nextval.server.config.ServerLimits;
 import io.nextval.server.sockets.GracefulClose;
 
@@ -39,10 +42,21 @@ final class HttpExchanges extends SimpleChannelInboundHandler<HttpObject> {
      * The Content-Security-Policy of every response: a page may load only this port's own
      * resources, and no page may embed it in a frame.
      */
-    private static final String POLICY =
-            "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self';"
-                    + " connect-src 'self'; base-uri 'none'; form-action 'none';"
-                    + " frame-ancestors 'none'";
+    private static final AsciiString POLICY =
+            AsciiString.cached(
+                    "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self';"
+                            + " connect-src 'self'; base-uri 'none'; form-action 'none';"
+                            + " frame-ancestors 'none'");
+
+    private static final HttpHeaders OF_EVERY_RESPONSE =
+            new DefaultHttpHeaders()
+                    .set(HttpHeaderNames.CACHE_CONTROL, HttpHeaderValues.NO_STORE)
+                    .set(HttpHeaderNames.CONTENT_SECURITY_POLICY, POLICY)
+                    .set(
+                            AsciiString.of("cross-origin-resource-policy"),
+                            AsciiString.of("same-origin"))
+                    .set(AsciiString.of("referrer-policy"), AsciiString.of("no-referrer"))
+                    .set(AsciiString.of("x-content-type-options"), AsciiString.of("nosniff"));
 
     /** Handles complete requests. */
     @FunctionalInterface
@@ -95,7 +109,7 @@ final class HttpExchanges extends SimpleChannelInboundHandler<HttpObject> {
         }
         if (part instanceof LastHttpContent) {
             request = null;
-            decoder.pause(context);
+            decoder.pause();
             if (ApiDispatcher.isApiRequest(begun)) {
                 connections.awaitCall(context.channel());
             } else {
@@ -217,12 +231,8 @@ final class HttpExchanges extends SimpleChannelInboundHandler<HttpObject> {
                         headOnly ? Unpooled.EMPTY_BUFFER : Unpooled.wrappedBuffer(answer.body()));
         HttpHeaders headers = response.headers();
         headers.set(HttpHeaderNames.CONTENT_TYPE, answer.contentType())
-                .set(HttpHeaderNames.CONTENT_LENGTH, answer.body().length)
-                .set(HttpHeaderNames.CACHE_CONTROL, "no-store")
-                .set(HttpHeaderNames.CONTENT_SECURITY_POLICY, POLICY)
-                .set("cross-origin-resource-policy", "same-origin")
-                .set("referrer-policy", "no-referrer")
-                .set("x-content-type-options", "nosniff");
+                .setInt(HttpHeaderNames.CONTENT_LENGTH, answer.body().length)
+                .add(OF_EVERY_RESPONSE);
         answer.headers().forEach(headers::set);
         HttpUtil.setKeepAlive(response, stays);
         var unused = context.writeAndFlush(response).addListener(done -> written(context, stays));
@@ -234,7 +244,7 @@ final class HttpExchanges extends SimpleChannelInboundHandler<HttpObject> {
             connections.awaitNextRequest(context.channel());
             context.executor().execute(() -> decoder.resume(context));
         } else {
-            decoder.discard();
+            decoder.drain();
             connections.awaitClose(context.channel());
             GracefulClose.begin(context.channel());
         }

@@ -2,10 +2,11 @@ package io.nextval.server.endpoint.http;
 
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFactory;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.channel.ServerChannel;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseEncoder;
 import io.netty.handler.codec.http.QueryStringDecoder;
@@ -94,13 +95,14 @@ public final class HttpPort implements AutoCloseable {
         ServerBootstrap bootstrap =
                 new ServerBootstrap()
                         .group(loop)
-                        .channel(NioServerSocketChannel.class)
+                        .channelFactory(
+                                (ChannelFactory<ServerChannel>) PausableChannel.Acceptor::new)
                         .option(ChannelOption.SO_REUSEADDR, true)
                         .option(ChannelOption.SO_BACKLOG, limit)
                         .childHandler(
-                                new ChannelInitializer<Channel>() {
+                                new ChannelInitializer<PausableChannel>() {
                                     @Override
-                                    protected void initChannel(Channel channel) {
+                                    protected void initChannel(PausableChannel channel) {
                                         open(channel, tls);
                                     }
                                 });
@@ -135,9 +137,9 @@ public final class HttpPort implements AutoCloseable {
                 : HttpReply.text(503, "not ready: " + lacking);
     }
 
-    private void open(Channel channel, ServerTls tls) {
+    private void open(PausableChannel channel, ServerTls tls) {
         connections.admit(channel);
-        RequestDecoder decoder = new RequestDecoder(connections);
+        RequestDecoder decoder = new RequestDecoder(connections, channel);
         channel.pipeline()
                 .addLast(new WrongProtocolHint(WrongProtocolHint.Port.HTTP))
                 .addLast(tls.httpHandler())

@@ -31,16 +31,18 @@ final class RequestDecoder extends HttpRequestDecoder {
     private Mode mode = Mode.DECODING;
 
     private final HttpConnections connections;
+    private final PausableChannel channel;
 
     /** The estimated size of the current request, as far as it has been decoded. */
     private int requestBytes;
 
-    RequestDecoder(HttpConnections connections) {
+    RequestDecoder(HttpConnections connections, PausableChannel channel) {
         super(
                 new HttpDecoderConfig()
                         .setMaxInitialLineLength(HEADER_BYTES_MAX)
                         .setMaxHeaderSize(HEADER_BYTES_MAX));
         this.connections = connections;
+        this.channel = channel;
     }
 
     @Override
@@ -71,9 +73,9 @@ final class RequestDecoder extends HttpRequestDecoder {
     }
 
     /** Stops after the request that has just been decoded. */
-    void pause(ChannelHandlerContext context) {
+    void pause() {
         mode = Mode.PAUSED;
-        context.channel().config().setAutoRead(false);
+        channel.pause();
     }
 
     /**
@@ -95,12 +97,18 @@ final class RequestDecoder extends HttpRequestDecoder {
             }
         }
         if (mode == Mode.DECODING) {
-            context.channel().config().setAutoRead(true);
+            channel.resume();
         }
     }
 
     /** Discards all further input. */
     void discard() {
         mode = Mode.DISCARDING;
+    }
+
+    /** Also reads it, after the last reply. */
+    void drain() {
+        discard();
+        channel.resume();
     }
 }
