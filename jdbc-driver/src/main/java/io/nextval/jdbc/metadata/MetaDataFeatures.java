@@ -2,15 +2,10 @@ package io.nextval.jdbc.metadata;
 
 import java.sql.DatabaseMetaData;
 
-/** What a sequencer does not do; what it does is overridden in {@link NextvalDatabaseMetaData}. */
+/** What a sequencer does not do; {@link ServedFeatures} has what it does. */
 abstract class MetaDataFeatures implements DatabaseMetaData {
     @Override
     public boolean allProceduresAreCallable() {
-        return false;
-    }
-
-    @Override
-    public boolean allTablesAreSelectable() {
         return false;
     }
 
@@ -50,17 +45,7 @@ abstract class MetaDataFeatures implements DatabaseMetaData {
     }
 
     @Override
-    public boolean isCatalogAtStart() {
-        return false;
-    }
-
-    @Override
     public boolean locatorsUpdateCopy() {
-        return false;
-    }
-
-    @Override
-    public boolean nullPlusNonNullIsNull() {
         return false;
     }
 
@@ -71,11 +56,6 @@ abstract class MetaDataFeatures implements DatabaseMetaData {
 
     @Override
     public boolean nullsAreSortedAtStart() {
-        return false;
-    }
-
-    @Override
-    public boolean nullsAreSortedHigh() {
         return false;
     }
 
@@ -111,11 +91,6 @@ abstract class MetaDataFeatures implements DatabaseMetaData {
 
     @Override
     public boolean ownUpdatesAreVisible(int value) {
-        return false;
-    }
-
-    @Override
-    public boolean storesLowerCaseIdentifiers() {
         return false;
     }
 
@@ -170,11 +145,6 @@ abstract class MetaDataFeatures implements DatabaseMetaData {
     }
 
     @Override
-    public boolean supportsBatchUpdates() {
-        return false;
-    }
-
-    @Override
     public boolean supportsCatalogsInDataManipulation() {
         return false;
     }
@@ -200,11 +170,6 @@ abstract class MetaDataFeatures implements DatabaseMetaData {
     }
 
     @Override
-    public boolean supportsColumnAliasing() {
-        return false;
-    }
-
-    @Override
     public boolean supportsConvert() {
         return false;
     }
@@ -216,11 +181,6 @@ abstract class MetaDataFeatures implements DatabaseMetaData {
 
     @Override
     public boolean supportsCoreSQLGrammar() {
-        return false;
-    }
-
-    @Override
-    public boolean supportsCorrelatedSubqueries() {
         return false;
     }
 
@@ -240,37 +200,7 @@ abstract class MetaDataFeatures implements DatabaseMetaData {
     }
 
     @Override
-    public boolean supportsExpressionsInOrderBy() {
-        return false;
-    }
-
-    @Override
     public boolean supportsExtendedSQLGrammar() {
-        return false;
-    }
-
-    @Override
-    public boolean supportsFullOuterJoins() {
-        return false;
-    }
-
-    @Override
-    public boolean supportsGetGeneratedKeys() {
-        return false;
-    }
-
-    @Override
-    public boolean supportsGroupBy() {
-        return false;
-    }
-
-    @Override
-    public boolean supportsGroupByBeyondSelect() {
-        return false;
-    }
-
-    @Override
-    public boolean supportsGroupByUnrelated() {
         return false;
     }
 
@@ -280,27 +210,7 @@ abstract class MetaDataFeatures implements DatabaseMetaData {
     }
 
     @Override
-    public boolean supportsLikeEscapeClause() {
-        return false;
-    }
-
-    @Override
-    public boolean supportsLimitedOuterJoins() {
-        return false;
-    }
-
-    @Override
-    public boolean supportsMinimumSQLGrammar() {
-        return false;
-    }
-
-    @Override
     public boolean supportsMixedCaseIdentifiers() {
-        return false;
-    }
-
-    @Override
-    public boolean supportsMixedCaseQuotedIdentifiers() {
         return false;
     }
 
@@ -315,47 +225,7 @@ abstract class MetaDataFeatures implements DatabaseMetaData {
     }
 
     @Override
-    public boolean supportsMultipleTransactions() {
-        return false;
-    }
-
-    @Override
     public boolean supportsNamedParameters() {
-        return false;
-    }
-
-    @Override
-    public boolean supportsNonNullableColumns() {
-        return false;
-    }
-
-    @Override
-    public boolean supportsOpenCursorsAcrossCommit() {
-        return false;
-    }
-
-    @Override
-    public boolean supportsOpenCursorsAcrossRollback() {
-        return false;
-    }
-
-    @Override
-    public boolean supportsOpenStatementsAcrossCommit() {
-        return false;
-    }
-
-    @Override
-    public boolean supportsOpenStatementsAcrossRollback() {
-        return false;
-    }
-
-    @Override
-    public boolean supportsOrderByUnrelated() {
-        return false;
-    }
-
-    @Override
-    public boolean supportsOuterJoins() {
         return false;
     }
 
@@ -375,27 +245,7 @@ abstract class MetaDataFeatures implements DatabaseMetaData {
     }
 
     @Override
-    public boolean supportsResultSetConcurrency(int value, int value1) {
-        return false;
-    }
-
-    @Override
-    public boolean supportsResultSetHoldability(int value) {
-        return false;
-    }
-
-    @Override
-    public boolean supportsResultSetType(int value) {
-        return false;
-    }
-
-    @Override
     public boolean supportsSavepoints() {
-        return false;
-    }
-
-    @Override
-    public boolean supportsSchemasInDataManipulation() {
         return false;
     }
 
@@ -405,17 +255,7 @@ abstract class MetaDataFeatures implements DatabaseMetaData {
     }
 
     @Override
-    public boolean supportsSchemasInPrivilegeDefinitions() {
-        return false;
-    }
-
-    @Override
     public boolean supportsSchemasInProcedureCalls() {
-        return false;
-    }
-
-    @Override
-    public boolean supportsSchemasInTableDefinitions() {
         return false;
     }
 
@@ -445,47 +285,7 @@ abstract class MetaDataFeatures implements DatabaseMetaData {
     }
 
     @Override
-    public boolean supportsSubqueriesInComparisons() {
-        return false;
-    }
-
-    @Override
-    public boolean supportsSubqueriesInExists() {
-        return false;
-    }
-
-    @Override
-    public boolean supportsSubqueriesInIns() {
-        return false;
-    }
-
-    @Override
-    public boolean supportsSubqueriesInQuantifieds() {
-        return false;
-    }
-
-    @Override
-    public boolean supportsTableCorrelationNames() {
-        return false;
-    }
-
-    @Override
-    public boolean supportsTransactionIsolationLevel(int value) {
-        return false;
-    }
-
-    @Override
     public boolean supportsTransactions() {
-        return false;
-    }
-
-    @Override
-    public boolean supportsUnion() {
-        return false;
-    }
-
-    @Override
-    public boolean supportsUnionAll() {
         return false;
     }
 

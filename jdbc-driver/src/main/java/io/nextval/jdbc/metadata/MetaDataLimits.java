@@ -18,11 +18,6 @@ abstract class MetaDataLimits extends MetaDataFeatures {
     }
 
     @Override
-    public int getMaxColumnNameLength() {
-        return 0;
-    }
-
-    @Override
     public int getMaxColumnsInGroupBy() {
         return 0;
     }
@@ -34,11 +29,6 @@ abstract class MetaDataLimits extends MetaDataFeatures {
 
     @Override
     public int getMaxColumnsInOrderBy() {
-        return 0;
-    }
-
-    @Override
-    public int getMaxColumnsInSelect() {
         return 0;
     }
 
@@ -78,32 +68,7 @@ abstract class MetaDataLimits extends MetaDataFeatures {
     }
 
     @Override
-    public int getMaxSchemaNameLength() {
-        return 0;
-    }
-
-    @Override
-    public int getMaxStatementLength() {
-        return 0;
-    }
-
-    @Override
     public int getMaxStatements() {
-        return 0;
-    }
-
-    @Override
-    public int getMaxTableNameLength() {
-        return 0;
-    }
-
-    @Override
-    public int getMaxTablesInSelect() {
-        return 0;
-    }
-
-    @Override
-    public int getMaxUserNameLength() {
         return 0;
     }
 }
