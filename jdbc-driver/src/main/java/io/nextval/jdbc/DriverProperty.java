@@ -426,14 +426,6 @@ public enum DriverProperty {
         return Arrays.asList(choices.split(",", -1)).indexOf(value);
     }
 
-    boolean isSecret() {
-        return kind == Kind.SECRET;
-    }
-
-    boolean isNumber() {
-        return kind == Kind.NUMBER;
-    }
-
     private String range() {
         return min + " to " + max;
     }

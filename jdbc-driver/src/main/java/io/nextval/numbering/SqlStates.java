@@ -28,11 +28,6 @@ public final class SqlStates {
         return of(error).equals("54000");
     }
 
-    /** Whether the user lacks a privilege. */
-    public static boolean isDenied(Throwable error) {
-        return of(error).equals("42501");
-    }
-
     /** Whether a sequence does not exist, or the user may not use it. */
     public static boolean isOfSequence(Throwable error) {
         return of(error).matches("(42|3F)...");

@@ -111,11 +111,6 @@ public final class NextvalResultSet extends LabelledResultSet {
         return cells;
     }
 
-    /** Labels and types. */
-    public List<ResultColumn> columns() {
-        return columns;
-    }
-
     @Override
     public long getLong(int column) throws SQLException {
         checkCell(column);

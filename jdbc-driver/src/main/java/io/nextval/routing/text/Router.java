@@ -23,10 +23,6 @@ public final class Router {
     private final Map<String, Route> known = new ConcurrentHashMap<>();
     private final Map<String, Router> bySchema = new ConcurrentHashMap<>();
 
-    public Router(Vendor vendor, ListedNames listed) {
-        this(vendor, vendor, listed);
-    }
-
     public Router(Vendor vendor, Vendor naming, ListedNames listed) {
         this.vendor = vendor;
         this.naming = naming;

@@ -26,7 +26,7 @@ class RoutesTest {
         String golden = read(file);
         ListedNames listed =
                 ListedNames.parse("orders, invoice_*, shop.*, \"Mixed\", 4711_*", "public");
-        Router router = new Router(vendor, listed);
+        Router router = new Router(vendor, vendor, listed);
         StringBuilder told = new StringBuilder();
         for (String line : golden.lines().toList()) {
             if (!line.startsWith("    ")) {

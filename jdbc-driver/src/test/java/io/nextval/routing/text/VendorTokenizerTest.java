@@ -77,7 +77,7 @@ class VendorTokenizerTest {
     @Property(tries = 2_000)
     void everyTextHasARoute(@ForAll("texts") String sql, @ForAll Vendor vendor)
             throws SQLException {
-        Router router = new Router(vendor, ListedNames.parse("orders,a*", "public"));
+        Router router = new Router(vendor, vendor, ListedNames.parse("orders,a*", "public"));
         Route route = router.route(sql, new ParcelsOnly());
         if (route instanceof Route.WithNumbers numbered) {
             NumberedText text = numbered.text();

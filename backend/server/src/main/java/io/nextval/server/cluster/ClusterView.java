@@ -153,11 +153,6 @@ public final class ClusterView {
         return catalog().state().knownNodes();
     }
 
-    /** The users that the catalog knows, by name. */
-    public List<UserInfo> users() {
-        return catalog().state().users();
-    }
-
     /** The user with this id; null if this node's catalog has none. */
     public @Nullable UserInfo user(long id) {
         return catalog().state().user(id);
@@ -169,37 +164,9 @@ public final class ClusterView {
         return user != null && user.superuser();
     }
 
-    /** The user with this name; null if this node's catalog has none. */
-    public @Nullable UserInfo user(String name) {
-        return catalog().state().user(name);
-    }
-
     /** This node's replica of the group with this number; null if there is none. */
     public @Nullable GroupReplica replica(int group) {
         return raft.replica(group);
-    }
-
-    /**
-     * The schema's id, or -1 if this node's catalog does not have it. A schema that was just
-     * created elsewhere may be missing: call {@link #findSchema} before reporting that it does not
-     * exist.
-     */
-    public long schemaId(String schema) {
-        return idOf(schema, schemas());
-    }
-
-    /** The schema's id, by a linearizable read of the catalog; -1 if it does not exist. */
-    public CompletableFuture<Long> findSchema(String schema) {
-        return catalog().read(state -> idOf(schema, state.schemas()));
-    }
-
-    private static long idOf(String schema, List<SchemaInfo> schemas) {
-        for (SchemaInfo known : schemas) {
-            if (known.name().equals(schema)) {
-                return known.id();
-            }
-        }
-        return -1;
     }
 
     /**

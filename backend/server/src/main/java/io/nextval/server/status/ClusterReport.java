@@ -101,16 +101,12 @@ public record ClusterReport(
      *
      * @param known its addresses, its zone, and whether it is leaving
      * @param up whether it responded, or another node heard from it recently
-     * @param learner whether it votes in no group yet
-     * @param behind its greatest lag in any group, in entries; -1 if unknown
      * @param roundTripNanos the round trip to it from the node that reports; -1 if unknown
      * @param nodeStatus its self-reported status; null if it is down, too busy or starting
      */
     public record NodeReport(
             KnownNode known,
             boolean up,
-            boolean learner,
-            long behind,
             long roundTripNanos,
             @Nullable NodeStatus nodeStatus) {
 

@@ -218,15 +218,10 @@ public final class ClusterStatusCollector implements AutoCloseable {
 
     private NodeReport node(KnownNode node, Response heard) {
         String id = node.record().id();
-        long behind = -1;
-        boolean votes = false;
-        for (GroupReplica replica : view.replicas()) {
-            behind = Math.max(behind, replica.behind(id));
-            votes |= replica.members().contains(id);
-        }
+        
         long roundTripNanos =
                 view.others().roundTrips().nanosByNode(System.nanoTime()).getOrDefault(id, -1L);
-        return new NodeReport(node, heard.up(), !votes, behind, roundTripNanos, heard.nodeStatus());
+        return new NodeReport(node, heard.up(), roundTripNanos, heard.nodeStatus());
     }
 
     private GroupReport group(GroupReplica replica, Map<String, Response> heard, int slots) {

@@ -78,8 +78,7 @@ final class ListedSource implements QuerySource {
                         List.of(),
                         0,
                         0,
-                        SequenceUsage.NONE),
-                group);
+                        SequenceUsage.NONE), group, null);
     }
 
     @Override

@@ -73,11 +73,6 @@ public record TableDescription(
      */
     public record Touch(String sql, ZoneId zone) {}
 
-    /** Returns a placeholder as a literal of standard SQL. */
-    public static String placeholder(String value, boolean isText) {
-        return placeholder(value, isText, "");
-    }
-
     /**
      * Returns a placeholder as a literal. It must be an integer unless the column is a text.
      *

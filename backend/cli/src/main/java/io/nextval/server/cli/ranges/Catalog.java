@@ -61,10 +61,7 @@ record Catalog(
                 1,
                 1,
                 Long.MAX_VALUE,
-                1,
-                false,
-                null,
-                true,
+                1, null, true,
                 column,
                 List.of());
     }

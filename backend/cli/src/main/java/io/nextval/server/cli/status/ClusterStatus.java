@@ -24,7 +24,7 @@ public record ClusterStatus(
         String seenBy,
         List<Node> nodes,
         List<Group> groups,
-        List<Tick> history,
+        List<Long> history,
         List<Ending> endings,
         List<Event> events,
         List<Problem> problems,
@@ -46,7 +46,7 @@ public record ClusterStatus(
             String seenBy,
             List<Node> nodes,
             List<Group> groups,
-            List<Tick> history,
+            List<Long> history,
             List<Ending> endings,
             List<Event> events,
             List<Problem> problems) {
@@ -215,10 +215,6 @@ public record ClusterStatus(
     public record Moves(int slotsLeft, String abortReason) {
         static final Moves NONE = new Moves(0, "");
     }
-
-    /** The throughput and latency of the whole cluster in one second. */
-    public record Tick(
-            long numbers, long calls, @Nullable BigDecimal median, @Nullable BigDecimal p99) {}
 
     /**
      * A nearly exhausted sequence.

@@ -93,8 +93,7 @@ final class ScreenText {
             return lines;
         }
         lines.add("");
-        List<Long> numbers = status.history().stream().map(Tick::numbers).toList();
-        lines.addAll(Plot.lines(numbers, HISTORY_SECONDS, width, height));
+        lines.addAll(Plot.lines(status.history(), HISTORY_SECONDS, width, height));
         if (lines.size() == 1) {
             return List.of();
         }

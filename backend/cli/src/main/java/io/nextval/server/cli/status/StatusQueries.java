@@ -74,16 +74,8 @@ public final class StatusQueries {
                                         r.getString("subject"),
                                         r.getString("problem"),
                                         text(r, "advice"))));
-        List<Tick> history = new ArrayList<>();
-        each(
-                "SELECT * FROM nextval.activity_history ORDER BY seconds_ago",
-                r ->
-                        history.add(
-                                new Tick(
-                                        r.getLong("numbers"),
-                                        r.getLong("calls"),
-                                        r.getBigDecimal("median_ms"),
-                                        r.getBigDecimal("p99_ms"))));
+        List<Long> history = new ArrayList<>();
+each("SELECT * FROM nextval.activity_history ORDER BY seconds_ago", r -> history.add(r.getLong("numbers")));
         List<Event> events = new ArrayList<>();
         each(
                 "SELECT * FROM nextval.events ORDER BY happened DESC",

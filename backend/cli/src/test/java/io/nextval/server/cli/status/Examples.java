@@ -98,10 +98,10 @@ final class Examples {
     }
 
     /** Five minutes of rising throughput. */
-    static List<Tick> ticks() {
-        List<Tick> ticks = new ArrayList<>();
+    static List<Long> ticks() {
+        List<Long> ticks = new ArrayList<>();
         for (long i = 300; i > 0; i--) {
-            ticks.add(new Tick(i * 40, i, null, null));
+            ticks.add(i * 40L);
         }
         return ticks;
     }

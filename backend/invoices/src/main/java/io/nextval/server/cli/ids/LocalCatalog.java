@@ -163,7 +163,6 @@ public record LocalCatalog(
                 row.getLong("seqmin"),
                 row.getLong("seqmax"),
                 row.getLong("seqcache"),
-                row.getBoolean("seqcycle"),
                 row.getString("comment"),
                 row.getBoolean("may_alter"),
                 owners.get(oid),

@@ -25,7 +25,6 @@ public record LocalSequence(
         long minValue,
         long maxValue,
         long cache,
-        boolean cycle,
         @Nullable String comment,
         boolean mayAlter,
         @Nullable LocalColumn owner,

@@ -37,11 +37,7 @@ public final class ProgressBar {
         this(terminal, unit, total, System::nanoTime);
     }
 
-    ProgressBar(PrintWriter terminal, long total, LongSupplier nanoTime) {
-        this(terminal, "statements", total, nanoTime);
-    }
-
-    private ProgressBar(PrintWriter terminal, String unit, long total, LongSupplier nanoTime) {
+    ProgressBar(PrintWriter terminal, String unit, long total, LongSupplier nanoTime) {
         this.terminal = terminal;
         this.unit = unit;
         this.total = total;

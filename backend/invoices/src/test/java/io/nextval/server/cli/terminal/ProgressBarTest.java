@@ -15,7 +15,7 @@ final class ProgressBarTest {
 
     @Test
     void showsCountAndRateTenTimesASecondAtMost() {
-        ProgressBar bar = new ProgressBar(new PrintWriter(screen), 300, () -> now);
+        ProgressBar bar = new ProgressBar(new PrintWriter(screen), "statements", 300, () -> now);
         bar.update(1);
         assertThat(screen.toString()).isEmpty();
         now = 500_000_000;
@@ -28,7 +28,7 @@ final class ProgressBarTest {
 
     @Test
     void clearsOnceAndReappears() {
-        ProgressBar bar = new ProgressBar(new PrintWriter(screen), -1, () -> now);
+        ProgressBar bar = new ProgressBar(new PrintWriter(screen), "statements", -1, () -> now);
         bar.clear();
         assertThat(screen.toString()).isEmpty();
         now = 1_000_000_000;
@@ -43,7 +43,7 @@ final class ProgressBarTest {
 
     @Test
     void comesBackAtOnceAfterEachPrintedStatement() {
-        ProgressBar bar = new ProgressBar(new PrintWriter(screen), -1, () -> now);
+        ProgressBar bar = new ProgressBar(new PrintWriter(screen), "statements", -1, () -> now);
         now = 1_000_000_000;
         bar.update(1);
         bar.clear();

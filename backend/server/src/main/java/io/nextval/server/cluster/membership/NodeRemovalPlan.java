@@ -28,10 +28,6 @@ public sealed interface NodeRemovalPlan {
             Set<String> heard,
             List<Group> groups,
             int wantedGroups) {
-        /** A cluster in which all sequencer groups should own slots. */
-        public Cluster(List<KnownNode> nodes, int replicas, Set<String> heard, List<Group> groups) {
-            this(nodes, replicas, heard, groups, groups.size() - 1);
-        }
     }
 
     /**

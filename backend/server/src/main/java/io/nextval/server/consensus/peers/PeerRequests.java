@@ -123,11 +123,6 @@ public final class PeerRequests {
                 || isStep(command);
     }
 
-    /** Whether another node may write this to the log, if all nodes can read every command. */
-    static boolean acceptable(ByteString content) {
-        return acceptable(content, feature -> true);
-    }
-
     public static Message reply(Batch batch, List<Answer> answers) {
         if (answers.size() == 1 && isStep(batch.commands().get(0))) {
             return message(StepAnswers.encode(answers.get(0)));

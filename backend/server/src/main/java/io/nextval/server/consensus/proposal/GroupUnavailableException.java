@@ -7,15 +7,7 @@ package io.nextval.server.consensus.proposal;
 public final class GroupUnavailableException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    private final int group;
-
     public GroupUnavailableException(int group, String problem) {
         super("group " + group + " " + problem);
-        this.group = group;
-    }
-
-    /** Number of the group. */
-    public int group() {
-        return group;
     }
 }

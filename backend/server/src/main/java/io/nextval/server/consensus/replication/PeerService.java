@@ -352,11 +352,6 @@ final class PeerService implements RaftServerRpc {
         return loops;
     }
 
-    /** The executor for work that waits for a replica's monitor. */
-    Executor waiting() {
-        return waiting;
-    }
-
     long timeoutMillis() {
         return timeoutMillis;
     }

@@ -14,11 +14,6 @@ import org.jspecify.annotations.Nullable;
  * @param counters those of that group; may be null if the sequence has none
  */
 public record SequenceRow(SequenceInfo info, int group, @Nullable FurthestCounters counters) {
-    /** A sequence without counters. */
-    public SequenceRow(SequenceInfo info, int group) {
-        this(info, group, null);
-    }
-
     /** The sequence at the position that is closest to exhaustion. May scan all of its counters. */
     public SequenceInfo furthest() {
         return counters == null ? info : counters.positioned(info);

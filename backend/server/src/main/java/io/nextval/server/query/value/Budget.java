@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.math.BigDecimal;
 
-/** The remaining budget of one query run. Only {@link #cancel} is thread-safe. */
+/** The remaining budget of one query run. Not thread-safe. */
 public final class Budget {
     private static final int STEPS_BETWEEN_CHECKS = 1_024;
     private static final int ROW_BYTES = 64;
@@ -16,16 +16,10 @@ public final class Budget {
     private long heldBytes;
     private long retainedBytes;
     private int steps;
-    private volatile boolean cancelled;
 
     public Budget(long millis, long heldBytesMax) {
         this.endNanos = System.nanoTime() + millis * 1_000_000;
         this.heldBytesMax = heldBytesMax;
-    }
-
-    /** Ends the run at its next step. */
-    void cancel() {
-        cancelled = true;
     }
 
     /** Counts one step, such as examining a row. */
@@ -33,15 +27,11 @@ public final class Budget {
         steps(1);
     }
 
-    /** Counts steps, and throws 57014 if the query has been canceled or has timed out. */
+    /** Counts steps, and throws 57014 if the query has timed out. */
     public void steps(int count) {
         steps += count;
         if (steps >= STEPS_BETWEEN_CHECKS) {
             steps = 0;
-            if (cancelled) {
-                throw new QueryException(
-                        SqlState.QUERY_CANCELED, "canceling statement due to user request");
-            }
             if (System.nanoTime() - endNanos > 0) {
                 throw new QueryException(
                         SqlState.QUERY_CANCELED,

@@ -22,13 +22,4 @@ public record LoginConnection(
         byte @Nullable [] binding,
         @Nullable String certificateName,
         boolean node) {
-    /** Describes a connection from a client that is not a node. */
-    public LoginConnection(
-            String network,
-            String address,
-            boolean tls,
-            byte @Nullable [] binding,
-            @Nullable String certificateName) {
-        this(network, address, tls, binding, certificateName, false);
-    }
 }

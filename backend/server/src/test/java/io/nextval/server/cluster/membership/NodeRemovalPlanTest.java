@@ -143,7 +143,7 @@ class NodeRemovalPlanTest {
         Cluster calm = cluster(4, nodes("n1 n2 n3"), nodes("n2 n3 n4"), NONE);
         List<KnownNode> nodes = new ArrayList<>(calm.nodes());
         nodes.set(3, nodes.get(3).left());
-        Cluster busy = new Cluster(nodes, calm.replicas(), calm.heard(), calm.groups());
+        Cluster busy = new Cluster(nodes, calm.replicas(), calm.heard(), calm.groups(), 1);
 
         assertThat(planText("n1", busy))
                 .isEqualTo(
@@ -163,7 +163,7 @@ class NodeRemovalPlanTest {
                         calm.nodes(),
                         calm.replicas(),
                         calm.heard(),
-                        List.of(calm.groups().get(0), new Group(1, unsettled, "n1")));
+                        List.of(calm.groups().get(0), new Group(1, unsettled, "n1")), 1);
 
         assertThat(planText("n3", busy))
                 .isEqualTo(
@@ -207,7 +207,7 @@ class NodeRemovalPlanTest {
         silent.forEach(heard::remove);
         List<KnownNode> nodes = ids(size).stream().map(NodeRemovalPlanTest::node).toList();
         return new Cluster(
-                nodes, 3, heard, List.of(group(0, catalog, nodes), group(1, group, nodes)));
+                nodes, 3, heard, List.of(group(0, catalog, nodes), group(1, group, nodes)), 1);
     }
 
     private static KnownNode node(String id) {

@@ -30,7 +30,7 @@ final class AuthenticatorTest {
 
     private static LoginConnection connection(@Nullable String certificateName) {
         return new LoginConnection(
-                "10.0.0.1", "10.0.0.1:5", certificateName != null, null, certificateName);
+                "10.0.0.1", "10.0.0.1:5", certificateName != null, null, certificateName, false);
     }
 
     /** This node does not know the last one yet. */
@@ -218,7 +218,7 @@ final class AuthenticatorTest {
 
     @Test
     void offersChannelBindingWhereThereIsTls() throws LoginException {
-        LoginConnection tls = new LoginConnection("h", "h:1", true, new byte[] {1}, null);
+        LoginConnection tls = new LoginConnection("h", "h:1", true, new byte[] {1}, null, false);
         assertThat(scram().login(tls, "anna").mechanisms())
                 .containsExactly("SCRAM-SHA-256-PLUS", "SCRAM-SHA-256");
         Login plain = scram().login(HERE, "anna");

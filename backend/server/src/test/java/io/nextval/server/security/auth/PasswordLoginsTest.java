@@ -23,7 +23,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 @Timeout(60)
 final class PasswordLoginsTest {
     private static final LoginConnection HERE =
-            new LoginConnection("10.0.0.1", "10.0.0.1:5", true, null, null);
+            new LoginConnection("10.0.0.1", "10.0.0.1:5", true, null, null, false);
 
     private volatile List<LoginUser> users =
             List.of(
@@ -151,7 +151,7 @@ final class PasswordLoginsTest {
             waiting.add(logins.check(HERE, "user" + i, "secret"));
         }
         assertBusy(logins.check(HERE, "anna", "secret"));
-        LoginConnection elsewhere = new LoginConnection("10.0.0.2", "10.0.0.2:5", true, null, null);
+        LoginConnection elsewhere = new LoginConnection("10.0.0.2", "10.0.0.2:5", true, null, null, false);
         waiting.add(logins.check(elsewhere, "anna", "secret"));
         later.complete(null);
         assertThat(waiting).allSatisfy(login -> assertThat(login.join().userId()).isEqualTo(7));
@@ -188,7 +188,7 @@ final class PasswordLoginsTest {
     }
 
     private static LoginConnection from(int host) {
-        return new LoginConnection("10.0.1." + host, "10.0.1." + host + ":5", true, null, null);
+        return new LoginConnection("10.0.1." + host, "10.0.1." + host + ":5", true, null, null, false);
     }
 
     private void assertWrong(CompletableFuture<SessionUser> login) {

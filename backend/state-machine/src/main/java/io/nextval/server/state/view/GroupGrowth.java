@@ -9,5 +9,4 @@ import java.util.List;
  * @param otherBytesPerDay the growth of all other sequences together
  */
 public record GroupGrowth(List<SequenceGrowth> sequences, double otherBytesPerDay) {
-    public static final GroupGrowth NONE = new GroupGrowth(List.of(), 0);
 }

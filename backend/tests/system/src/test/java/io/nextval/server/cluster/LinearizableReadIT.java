@@ -1,5 +1,6 @@
 package io.nextval.server.cluster;
 
+import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -43,9 +44,8 @@ class LinearizableReadIT {
                 List<SchemaInfo> seen =
                         asked.replicas().get(CATALOG).read(GroupState::schemas).join();
 
-                assertThat(seen).extracting(SchemaInfo::name).contains(name);
-                assertThat(asked.findSchema(name).join()).isEqualTo(i + 1);
-                assertThat(asked.schemaId(name)).isEqualTo(i + 1);
+                assertThat(seen).extracting(SchemaInfo::name, SchemaInfo::id).contains(tuple(name, i + 1L));
+assertThat(asked.schemas()).containsAll(seen);
             }
         }
     }

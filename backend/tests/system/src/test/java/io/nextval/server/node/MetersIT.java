@@ -1,5 +1,7 @@
 package io.nextval.server.node;
 
+import io.nextval.server.instruments.DurationHistogram;
+import java.util.Arrays;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -47,12 +49,10 @@ class MetersIT {
                 for (int i = 0; i < DRAWN; i++) {
                     statement.execute("SELECT nextval('s')");
                 }
-                await().until(() -> meters.sample().since(before).calls() > 0);
+                await().until(() -> latencyNanos(before, meters.sample(), 0.5) > 0);
                 Sample after = meters.sample();
                 assertThat(after.numbers() - before.numbers()).isEqualTo(DRAWN);
-                assertThat(after.since(before).medianNanos()).isPositive();
-                assertThat(after.since(before).p99Nanos())
-                        .isGreaterThanOrEqualTo(after.since(before).medianNanos());
+                assertThat(latencyNanos(before, after, 0.99)).isGreaterThanOrEqualTo(latencyNanos(before, after, 0.5));
                 statement.execute("SELECT setval('s', 1000)");
                 assertThat(meters.sample().numbers()).isEqualTo(after.numbers());
                 statement.execute("SELECT nextval('c')");
@@ -85,8 +85,7 @@ class MetersIT {
             for (String draw : draws) {
                 Sample before = meters.sample();
                 Sql.execute(url, draw);
-                await(draw).until(() -> meters.sample().since(before).calls() > 0);
-                assertThat(meters.sample().since(before).medianNanos()).as(draw).isPositive();
+                await(draw).until(() -> latencyNanos(before, meters.sample(), 0.5) > 0);
                 assertThat(meters.sample().numbers()).as(draw).isEqualTo(before.numbers() + 1);
             }
             Sql.execute(url, "SELECT peekcode('f', series => 'x')");
@@ -102,5 +101,12 @@ class MetersIT {
                                 return Sql.rows(url, activity).equals(List.of("n1"));
                             });
         }
+    }
+
+    /** Returns a quantile of the draws between two samples; -1 if there were none. */
+    private static long latencyNanos(Sample before, Sample after, double quantile) {
+        long[] calls = new long[after.calls().length];
+        Arrays.setAll(calls, i -> after.calls()[i] - before.calls()[i]);
+        return DurationHistogram.quantileNanos(calls, quantile);
     }
 }

@@ -30,18 +30,8 @@ public record Dump(Dialect dialect, List<Found> found) {
      * @param name of the file, for errors
      * @param encoding null for the one that the text declares, or else UTF-8
      * @param given the dialect; null to detect it
-     * @throws StartupException if the dialect cannot be detected
-     */
-    public static Dump read(
-            InputStream in, String name, @Nullable Charset encoding, @Nullable Dialect given)
-            throws IOException {
-        return read(in, name, encoding, given, true);
-    }
-
-    /**
-     * Reads a text to its end, and optionally tolerates unknown column values.
-     *
      * @param columns false if unknown values do not matter where the file gives a position
+     * @throws StartupException if the dialect cannot be detected
      */
     public static Dump read(
             InputStream in,

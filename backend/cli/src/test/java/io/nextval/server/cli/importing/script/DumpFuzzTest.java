@@ -103,7 +103,7 @@ final class DumpFuzzTest {
         Dialect dialect = seed % 2 == 0 ? null : DIALECTS.get(text.length() % DIALECTS.size());
         try {
             byte[] bytes = text.getBytes(StandardCharsets.ISO_8859_1);
-            Dump.read(new ByteArrayInputStream(bytes), "x", null, dialect);
+            Dump.read(new ByteArrayInputStream(bytes), "x", null, dialect, true);
             return true;
         } catch (UnreadableTextException | StartupException e) {
             return false;
@@ -136,7 +136,7 @@ final class DumpFuzzTest {
             ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
             long id = Thread.currentThread().getId();
             long before = threads.getThreadAllocatedBytes(id);
-            Dump dump = Dump.read(in, "x", null, null);
+            Dump dump = Dump.read(in, "x", null, null, true);
             assertThat(dump.found())
                     .extracting(Found::greatest)
                     .containsExactly(BigInteger.valueOf(7));

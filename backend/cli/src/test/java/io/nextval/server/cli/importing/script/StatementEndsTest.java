@@ -26,7 +26,7 @@ final class StatementEndsTest {
 
     private static List<Found> read(String script, Dialect dialect) throws IOException {
         byte[] bytes = script.getBytes(StandardCharsets.UTF_8);
-        return Dump.read(new ByteArrayInputStream(bytes), "x.sql", null, dialect).found();
+        return Dump.read(new ByteArrayInputStream(bytes), "x.sql", null, dialect, true).found();
     }
 
     private static List<String> statements(String role, Dialect dialect) throws IOException {

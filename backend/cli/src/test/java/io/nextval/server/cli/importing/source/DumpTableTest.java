@@ -46,7 +46,7 @@ final class DumpTableTest {
 
     private static String describe(Path file) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
-            Dump dump = Dump.read(in, file.getFileName().toString(), null, null);
+            Dump dump = Dump.read(in, file.getFileName().toString(), null, null, true);
             StringBuilder text = new StringBuilder();
             text.append(file.getFileName()).append(" (").append(dump.dialect()).append(")\n");
             for (Finding finding : new FileSource(dump, ALL).read(List.of())) {

@@ -83,11 +83,6 @@ public final class SummarizedRange {
         return Arrays.stream(documents).filter(Objects::nonNull);
     }
 
-    /** The indexes of the numbers without a document. */
-    public IntStream missing() {
-        return IntStream.range(0, size()).filter(index -> documents[index] == null);
-    }
-
     /** Compares the dates, after the last document. */
     public RangeDates compareDates() {
         return new RangeDates(numbering, this);

@@ -131,11 +131,6 @@ public final class UnnumberedRows implements Closeable {
         return waiting.size();
     }
 
-    /** Returns how many rows do not fulfil the table's condition for a final row. */
-    public long drafts() {
-        return drafts;
-    }
-
     /** Names a row for a message. */
     public String where(Row row) {
         return NumberedDocument.where(source.name(), 0, "id=" + PlainText.oneLine(row.id()));
