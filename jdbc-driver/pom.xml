@@ -521,7 +521,7 @@
               <detectJavaApiLink>false</detectJavaApiLink>
               <detectOfflineLinks>false</detectOfflineLinks>
               <notimestamp>true</notimestamp>
-              <excludePackageNames>io.nextval.client,io.nextval.client.*,io.nextval.wire,io.nextval.wire.*,io.nextval.hibernate.*,io.nextval.jdbc.batch,io.nextval.jdbc.connection,io.nextval.jdbc.functions,io.nextval.jdbc.functions.*,io.nextval.jdbc.metadata,io.nextval.jdbc.results,io.nextval.jdbc.rows,io.nextval.jdbc.values,io.nextval.flyway,io.nextval.micrometer,io.nextval.numbering,io.nextval.numbering.*,io.nextval.numbering.sql.*,io.nextval.routing,io.nextval.routing.*,io.nextval.rules,io.nextval.spring</excludePackageNames>
+              <excludePackageNames>io.nextval.client,io.nextval.client.*,io.nextval.wire,io.nextval.wire.*,io.nextval.hibernate.*,io.nextval.jdbc.batch,io.nextval.jdbc.connection,io.nextval.jdbc.functions,io.nextval.jdbc.functions.*,io.nextval.jdbc.metadata,io.nextval.jdbc.queries,io.nextval.jdbc.results,io.nextval.jdbc.rows,io.nextval.jdbc.values,io.nextval.flyway,io.nextval.micrometer,io.nextval.numbering,io.nextval.numbering.*,io.nextval.numbering.sql.*,io.nextval.routing,io.nextval.routing.*,io.nextval.rules,io.nextval.spring</excludePackageNames>
             </configuration>
           </execution>
         </executions>

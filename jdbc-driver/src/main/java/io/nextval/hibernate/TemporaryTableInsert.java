@@ -1,5 +1,6 @@
 package io.nextval.hibernate;
 
+import io.nextval.jdbc.queries.Jdbc;
 import org.hibernate.dialect.temptable.TemporaryTable;
 import org.hibernate.engine.jdbc.connections.spi.JdbcConnectionAccess;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
@@ -51,11 +52,7 @@ final class TemporaryTableInsert extends PersistentTableInsertStrategy {
         String sql = create;
         context.getSession()
                 .doWork(
-                        connection -> {
-                            try (Statement table = connection.createStatement()) {
-                                table.execute(sql);
-                            }
-                        });
+                        connection -> Jdbc.execute(connection, sql));
         return super.executeInsert(statement, parameters, context);
     }
 }

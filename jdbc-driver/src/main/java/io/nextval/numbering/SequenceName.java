@@ -1,5 +1,6 @@
 package io.nextval.numbering;
 
+import io.nextval.jdbc.queries.Jdbc;
 import static java.util.Objects.requireNonNullElse;
 
 import io.nextval.rules.SearchPath;
@@ -81,12 +82,8 @@ public record SequenceName(String schema, String name) {
         if (!schema.isEmpty()) {
             return List.of(schema);
         }
-        try (Statement show = connection.createStatement();
-                ResultSet row = show.executeQuery("SHOW search_path")) {
-            row.next();
-            return requireNonNullElse(
-                    SearchPath.of(row.getString(1)), List.of(connection.getSchema()));
-        }
+        String path = Jdbc.one(connection, "SHOW search_path", row -> row.getString(1));
+return requireNonNullElse(SearchPath.of(path), List.of(connection.getSchema()));
     }
 
     public String schemaSql() {

@@ -1,5 +1,6 @@
 package io.nextval.hibernate.cluster;
 
+import io.nextval.jdbc.queries.Jdbc;
 import static io.nextval.client.LogText.oneLine;
 
 import static java.util.Objects.requireNonNull;
@@ -350,9 +351,7 @@ public final class NextvalCluster {
     }
 
     void execute(String sql) throws SQLException {
-        try (Connection connection = open();
-                Statement statement = connection.createStatement()) {
-            statement.execute(sql);
+        try (Connection connection = open()) { Jdbc.execute(connection, sql);
         }
     }
 
@@ -391,29 +390,12 @@ public final class NextvalCluster {
 
     private static @Nullable Long step(Connection connection, SequenceName sequence)
             throws SQLException {
-        try (PreparedStatement search =
-                connection.prepareStatement(
-                        "SELECT increment FROM information_schema.sequences"
-                                + " WHERE sequence_schema = ? AND sequence_name = ?")) {
-            search.setString(
-                    1, sequence.schema().isEmpty() ? connection.getSchema() : sequence.schema());
-            search.setString(2, sequence.name());
-            try (ResultSet rows = search.executeQuery()) {
-                return rows.next() ? rows.getLong(1) : null;
-            }
-        }
+return Jdbc.first(connection, "SELECT increment FROM information_schema.sequences WHERE sequence_schema = ? AND sequence_name = ?", row -> row.getLong(1), sequence.schema().isEmpty() ? connection.getSchema() : sequence.schema(), sequence.name());
     }
 
     private static boolean schemaExists(Connection connection, String schema) throws SQLException {
-        try (PreparedStatement search =
-                connection.prepareStatement(
-                        "SELECT schema_name FROM information_schema.schemata"
-                                + " WHERE schema_name = ?")) {
-            search.setString(1, schema);
-            try (ResultSet rows = search.executeQuery()) {
-                return rows.next();
-            }
-        }
+String sql = "SELECT schema_name FROM information_schema.schemata WHERE schema_name = ?";
+return Jdbc.hasRow(connection, sql, schema);
     }
 
     public Connection open() throws SQLException {

@@ -1,5 +1,6 @@
 package io.nextval.numbering.ledger;
 
+import io.nextval.jdbc.queries.Jdbc;
 import io.nextval.numbering.Batches;
 import io.nextval.numbering.Log;
 import io.nextval.numbering.NumberRef;
@@ -362,9 +363,7 @@ public final class AccountCalls {
         try (Connection connection = cluster.open();
                 PreparedStatement statement = connection.prepareStatement(sql)) {
             statement.setQueryTimeout(timeoutSeconds);
-            for (int i = 0; i < values.size(); i++) {
-                statement.setObject(i + 1, values.get(i));
-            }
+            Jdbc.bind(statement, values);
             List<List<String>> rows = new ArrayList<>();
             try (ResultSet result = statement.executeQuery()) {
                 for (SQLWarning each = statement.getWarnings();

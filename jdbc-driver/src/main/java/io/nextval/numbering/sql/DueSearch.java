@@ -1,5 +1,6 @@
 package io.nextval.numbering.sql;
 
+import io.nextval.jdbc.queries.Jdbc;
 import io.nextval.numbering.Batches;
 import io.nextval.numbering.Document;
 import io.nextval.numbering.sql.columns.TableDescription;
@@ -105,9 +106,7 @@ final class DueSearch {
             List<Document> unused =
                     database.onPrimary(
                             connection -> {
-                                try (Statement settings = connection.createStatement()) {
-                                    settings.execute(INDEX_SCANS_ONLY);
-                                }
+                                Jdbc.execute(connection, INDEX_SCANS_ONLY);
                                 return queries.select(connection, sql, List.of(), limit);
                             });
         } catch (SQLException e) {

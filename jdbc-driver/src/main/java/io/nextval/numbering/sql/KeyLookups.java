@@ -1,5 +1,6 @@
 package io.nextval.numbering.sql;
 
+import io.nextval.jdbc.queries.Jdbc;
 import static java.util.Objects.requireNonNull;
 
 import io.nextval.numbering.Batches;
@@ -33,10 +34,6 @@ final class KeyLookups {
     private final RowQueries queries;
     private final Triggers triggers;
     private volatile @Nullable KeyType type;
-
-    private interface Rows {
-        void accept(ResultSet row) throws SQLException;
-    }
 
     KeyLookups(Database database, TableDescription table, RowQueries queries, Triggers triggers) {
         this.database = database;
@@ -114,7 +111,7 @@ final class KeyLookups {
     }
 
     private static void select(
-            Connection connection, String start, KeyType type, List<UUID> keys, Rows rows)
+            Connection connection, String start, KeyType type, List<UUID> keys, Jdbc.Visitor visitor)
             throws SQLException {
         List<UUID> distinct = keys.stream().distinct().toList();
         for (int from = 0; from < distinct.size(); from += KEYS_MAX) {
@@ -122,16 +119,7 @@ final class KeyLookups {
             Batches.padded(distinct.subList(from, Math.min(distinct.size(), from + KEYS_MAX)))
                     .forEach(key -> values.addAll(type.spellings(key)));
             String sql = start + " IN (" + Batches.marks(values.size()) + ")";
-            try (PreparedStatement query = connection.prepareStatement(sql)) {
-                for (int i = 0; i < values.size(); i++) {
-                    query.setObject(i + 1, values.get(i));
-                }
-                try (ResultSet row = query.executeQuery()) {
-                    while (row.next()) {
-                        rows.accept(row);
-                    }
-                }
-            }
+            Jdbc.forEach(connection, sql, visitor, values.toArray());
         }
     }
 }

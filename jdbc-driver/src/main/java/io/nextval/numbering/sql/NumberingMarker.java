@@ -1,5 +1,6 @@
 package io.nextval.numbering.sql;
 
+import io.nextval.jdbc.queries.Jdbc;
 import io.nextval.numbering.sql.database.Connections.Work;
 import io.nextval.numbering.sql.database.Database;
 
@@ -82,7 +83,7 @@ public final class NumberingMarker {
     }
 
     private static <T> T inPostgres(Connection connection, Work<T> work) throws SQLException {
-        execute(connection, "SELECT " + POSTGRES_SET);
+        Jdbc.execute(connection, "SELECT " + POSTGRES_SET);
         return work.with(connection);
     }
 
@@ -90,9 +91,9 @@ public final class NumberingMarker {
     private static <T> T inMySql(Connection connection, Work<T> work) throws SQLException {
         T result;
         try {
-            execute(connection, MYSQL_SET);
+            Jdbc.execute(connection, MYSQL_SET);
             result = work.with(connection);
-            execute(connection, MYSQL_RESET);
+            Jdbc.execute(connection, MYSQL_RESET);
         } catch (SQLException | RuntimeException e) {
             try {
                 resetOrAbort(connection);
@@ -107,7 +108,7 @@ public final class NumberingMarker {
     /** A connection that keeps the variable must not serve the application again. */
     private static void resetOrAbort(Connection connection) throws SQLException {
         try {
-            execute(connection, MYSQL_RESET);
+            Jdbc.execute(connection, MYSQL_RESET);
         } catch (SQLException e) {
             connection.abort(Runnable::run);
         }
@@ -118,24 +119,13 @@ public final class NumberingMarker {
         if (!hasSqliteTable(connection)) {
             return work.with(connection);
         }
-        execute(connection, SQLITE_SET);
+        Jdbc.execute(connection, SQLITE_SET);
         T result = work.with(connection);
-        execute(connection, SQLITE_RESET);
+        Jdbc.execute(connection, SQLITE_RESET);
         return result;
     }
 
     private static boolean hasSqliteTable(Connection connection) throws SQLException {
-        try (Statement query = connection.createStatement();
-                ResultSet column =
-                        query.executeQuery(
-                                "SELECT 1 FROM pragma_table_info('nextval_correction')")) {
-            return column.next();
-        }
-    }
-
-    private static void execute(Connection connection, String sql) throws SQLException {
-        try (Statement statement = connection.createStatement()) {
-            statement.execute(sql);
-        }
+return Jdbc.hasRow(connection, "SELECT 1 FROM pragma_table_info('nextval_correction')");
     }
 }

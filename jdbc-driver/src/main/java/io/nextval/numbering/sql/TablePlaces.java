@@ -1,5 +1,7 @@
 package io.nextval.numbering.sql;
 
+import io.nextval.jdbc.queries.Jdbc;
+import java.util.Arrays;
 import io.nextval.numbering.sql.columns.TableDescription;
 import io.nextval.numbering.sql.columns.TableName;
 import io.nextval.numbering.sql.database.Database;
@@ -132,9 +134,7 @@ public final class TablePlaces {
     private static List<String> firstRow(Connection connection, String sql, String... values)
             throws SQLException {
         try (PreparedStatement query = connection.prepareStatement(sql)) {
-            for (int i = 0; i < values.length; i++) {
-                query.setString(i + 1, values[i]);
-            }
+            Jdbc.bind(query, Arrays.asList(values));
             List<String> columns = new ArrayList<>();
             try (ResultSet row = query.executeQuery()) {
                 int count = row.next() ? row.getMetaData().getColumnCount() : 0;

@@ -1,5 +1,6 @@
 package io.nextval.routing.database;
 
+import io.nextval.jdbc.queries.Jdbc;
 import io.nextval.routing.text.Router;
 import io.nextval.routing.url.GlobalName;
 
@@ -120,9 +121,7 @@ public final class LocalDraws {
         try (PreparedStatement query = database.prepareStatement(POSTGRESQL + any)) {
             query.setQueryTimeout(timeoutSeconds);
             query.setMaxRows(ROWS_MAX);
-            for (int i = 0; i < patterns.size(); i++) {
-                query.setString(i + 1, patterns.get(i));
-            }
+            Jdbc.bind(query, patterns);
             try (ResultSet rows = query.executeQuery()) {
                 while (rows.next()) {
                     GlobalName sequence =

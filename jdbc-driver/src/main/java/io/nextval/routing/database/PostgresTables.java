@@ -1,5 +1,6 @@
 package io.nextval.routing.database;
 
+import io.nextval.jdbc.queries.Jdbc;
 import io.nextval.routing.text.NameResolver;
 import io.nextval.routing.text.NameText;
 import io.nextval.routing.text.SqlText;
@@ -34,38 +35,16 @@ public final class PostgresTables implements Tables {
      */
     @Override
     public @Nullable String sequenceOf(String table, String column) throws SQLException {
-        try (PreparedStatement query =
-                database.prepareStatement("SELECT pg_catalog.pg_get_serial_sequence(?, ?)")) {
-            query.setString(1, table);
-            query.setString(2, column);
-            try (ResultSet row = query.executeQuery()) {
-                String sequence = row.next() ? row.getString(1) : null;
-                boolean global =
-                        sequence != null
-                                && NameResolver.of(
-                                                        sequence,
-                                                        Vendor.POSTGRESQL,
-                                                        Vendor.POSTGRESQL,
-                                                        listed)
-                                                .sequence()
-                                        != null;
-                String usual = global ? null : usual(table, column);
-                return usual == null ? sequence : usual;
-            }
-        }
+String sql = "SELECT pg_catalog.pg_get_serial_sequence(?, ?)";
+String sequence = Jdbc.first(database, sql, row -> row.getString(1), table, column);
+boolean global = sequence != null && NameResolver.of(sequence, Vendor.POSTGRESQL, Vendor.POSTGRESQL, listed).sequence() != null;
+String usual = global ? null : usual(table, column);
+return usual == null ? sequence : usual;
     }
 
     @Override
     public boolean isTable(String name) throws SQLException {
-        try (PreparedStatement query =
-                database.prepareStatement(
-                        "SELECT 1 FROM pg_catalog.pg_class"
-                                + " WHERE oid = pg_catalog.to_regclass(?) AND relkind <> 'S'")) {
-            query.setString(1, name);
-            try (ResultSet row = query.executeQuery()) {
-                return row.next();
-            }
-        }
+return Jdbc.hasRow(database, "SELECT 1 FROM pg_catalog.pg_class" + " WHERE oid = pg_catalog.to_regclass(?) AND relkind <> 'S'", name);
     }
 
     private @Nullable String usual(String table, String column) {

@@ -1,5 +1,6 @@
 package io.nextval.routing.database;
 
+import io.nextval.jdbc.queries.Jdbc;
 import io.nextval.routing.text.NumberedText;
 import io.nextval.routing.text.Vendor;
 import io.nextval.routing.url.RoutingErrors;
@@ -58,15 +59,7 @@ public final class RowFunctions {
                 "SELECT proname FROM pg_catalog.pg_proc WHERE proretset AND proname IN ("
                         + String.join(", ", Collections.nCopies(names.size(), "?"))
                         + ')';
-        try (PreparedStatement query = database.prepareStatement(sql)) {
-            for (int i = 0; i < names.size(); i++) {
-                query.setString(i + 1, names.get(i));
-            }
-            try (ResultSet rows = query.executeQuery()) {
-                if (rows.next()) {
-                    throw RoutingErrors.repeated(text.firstSequence(), rows.getString(1));
-                }
-            }
-        }
+        String function = Jdbc.first(database, sql, row -> row.getString(1), names.toArray());
+if (function != null) { throw RoutingErrors.repeated(text.firstSequence(), function); }
     }
 }

@@ -1,5 +1,6 @@
 package io.nextval.server.cli;
 
+import io.nextval.jdbc.queries.Jdbc;
 import static java.util.Objects.requireNonNull;
 
 import io.nextval.server.auditreport.AuditReport;
@@ -287,23 +288,14 @@ final class AuditCommand implements Callable<Integer> {
 
     /** A mistyped series would give a clean report. */
     private void requireSeries(Connection cluster, QualifiedName name) throws SQLException {
-        try (PreparedStatement query =
-                cluster.prepareStatement(
-                        "SELECT 1 FROM nextval.series WHERE sequence_schema = ? AND sequence_name = ? AND series = ? LIMIT 1")) {
-            query.setString(1, requireNonNull(name.schema()));
-            query.setString(2, name.name());
-            query.setString(3, series);
-            try (ResultSet row = query.executeQuery()) {
-                if (!row.next()) {
+        String sql = "SELECT 1 FROM nextval.series WHERE sequence_schema = ? AND sequence_name = ? AND series = ? LIMIT 1";
+if (!Jdbc.hasRow(cluster, sql, requireNonNull(name.schema()), name.name(), series)) {
                     throw DatabaseOptions.usage(
                             "sequence "
                                     + name.toSql()
                                     + " has no series "
                                     + LogText.quoted(series)
-                                    + "; series are compared exactly, and a report without --series lists them");
-                }
-            }
-        }
+                                    + "; series are compared exactly, and a report without --series lists them"); }
     }
 
     private static SequenceDefinition definition(Connection cluster, QualifiedName name)
@@ -320,17 +312,11 @@ final class AuditCommand implements Callable<Integer> {
                             + " WITH ACCOUNTS starts them");
         }
         // Without the privilege, the views are empty, which would look like a clean report.
-        try (PreparedStatement query =
-                cluster.prepareStatement("SELECT has_sequence_privilege(?, 'USAGE, SELECT')")) {
-            query.setString(1, name.toSql());
-            try (ResultSet row = query.executeQuery()) {
-                if (!row.next() || !row.getBoolean(1)) {
+        String sql = "SELECT has_sequence_privilege(?, 'USAGE, SELECT')";
+if (!Jdbc.query(cluster, sql, row -> row.next() && row.getBoolean(1), name.toSql())) {
                     throw new StartupException(
                             StartupException.EXIT_FAILURE,
-                            "the audit requires USAGE or SELECT on sequence " + name.toSql());
-                }
-            }
-        }
+                            "the audit requires USAGE or SELECT on sequence " + name.toSql()); }
         return definition;
     }
 

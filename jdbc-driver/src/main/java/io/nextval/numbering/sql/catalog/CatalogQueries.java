@@ -1,5 +1,6 @@
 package io.nextval.numbering.sql.catalog;
 
+import io.nextval.jdbc.queries.Jdbc;
 import static java.util.Objects.requireNonNullElse;
 
 import io.nextval.numbering.sql.catalog.TableCatalog.Field;
@@ -224,24 +225,8 @@ record CatalogQueries(Connection connection, String product, TableName table) {
                         .values());
     }
 
-    private List<Row> query(String sql, @Nullable String... values) throws SQLException {
-        try (PreparedStatement query = connection.prepareStatement(sql)) {
-            for (int i = 0; i < values.length; i++) {
-                query.setString(i + 1, values[i]);
-            }
-            List<Row> rows = new ArrayList<>();
-            try (ResultSet row = query.executeQuery()) {
-                while (row.next()) {
-                    Map<String, String> cells = new HashMap<>();
-                    for (int i = 1; i <= row.getMetaData().getColumnCount(); i++) {
-                        cells.put(
-                                row.getMetaData().getColumnLabel(i).toLowerCase(Locale.ROOT),
-                                requireNonNullElse(row.getString(i), ""));
-                    }
-                    rows.add(new Row(cells));
-                }
-            }
-            return rows;
-        }
-    }
+    private List<Row> query(String sql, @Nullable Object... values) throws SQLException { return Jdbc.list(connection, sql, CatalogQueries::row, values); }
+
+private static Row row(ResultSet row) throws SQLException { Map<String, String> cells = new HashMap<>();
+for (int i = 1; i <= row.getMetaData().getColumnCount(); i++) { cells.put(row.getMetaData().getColumnLabel(i).toLowerCase(Locale.ROOT), requireNonNullElse(row.getString(i), "")); } return new Row(cells); }
 }

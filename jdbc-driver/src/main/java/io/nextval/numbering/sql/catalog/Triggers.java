@@ -1,5 +1,6 @@
 package io.nextval.numbering.sql.catalog;
 
+import io.nextval.jdbc.queries.Jdbc;
 import io.nextval.numbering.sql.columns.TableDescription;
 import io.nextval.numbering.sql.columns.TableName;
 import io.nextval.numbering.sql.database.Database;
@@ -153,26 +154,8 @@ public final class Triggers {
         };
     }
 
-    private List<Trigger> query(String sql, @Nullable String... values) throws SQLException {
-        return database.statement(
-                false,
-                connection -> {
-                    try (PreparedStatement query = connection.prepareStatement(sql)) {
-                        for (int i = 0; i < values.length; i++) {
-                            query.setString(i + 1, values[i]);
-                        }
-                        List<Trigger> triggers = new ArrayList<>();
-                        try (ResultSet row = query.executeQuery()) {
-                            while (row.next()) {
-                                triggers.add(
-                                        new Trigger(
-                                                row.getString(1),
-                                                row.getInt(2) == 1,
-                                                String.valueOf(row.getString(3))));
-                            }
-                        }
-                        return triggers;
-                    }
-                });
+    private List<Trigger> query(String sql, @Nullable Object... values) throws SQLException {
+Jdbc.Reader<Trigger> trigger = row -> new Trigger(row.getString(1), row.getInt(2) == 1, String.valueOf(row.getString(3)));
+return database.statement(false, connection -> Jdbc.list(connection, sql, trigger, values));
     }
 }

@@ -1,5 +1,6 @@
 package io.nextval.numbering.sql.catalog;
 
+import io.nextval.jdbc.queries.Jdbc;
 import io.nextval.numbering.sql.columns.TableName;
 import io.nextval.numbering.sql.database.Database;
 
@@ -39,12 +40,7 @@ public final class Visibility {
     }
 
     private static boolean isFiltered(Connection connection, TableName name) throws SQLException {
-        try (PreparedStatement query = connection.prepareStatement(POSTGRES)) {
-            query.setString(1, name.sql());
-            try (ResultSet row = query.executeQuery()) {
-                return !row.next() || row.getBoolean(1);
-            }
-        }
+return Jdbc.query(connection, POSTGRES, row -> !row.next() || row.getBoolean(1), name.sql());
     }
 
     /** Only if everything of that name is a table. */

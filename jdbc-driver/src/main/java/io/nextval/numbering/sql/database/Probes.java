@@ -1,5 +1,6 @@
 package io.nextval.numbering.sql.database;
 
+import io.nextval.jdbc.queries.Jdbc;
 import org.jspecify.annotations.Nullable;
 
 import java.sql.ResultSet;
@@ -12,10 +13,6 @@ import java.util.Map;
 
 /** Asks the database about the types of a table, without reading a row. Thread-safe. */
 public record Probes(Connections connections, String table) {
-    interface Reader<T> {
-        T read(ResultSet result) throws SQLException;
-    }
-
     /** Leaves no transaction open. */
     <T> T lend(Connections.Work<T> work) throws SQLException {
         return connections.lend(
@@ -30,18 +27,12 @@ public record Probes(Connections connections, String table) {
                 });
     }
 
-    <T> T query(String sql, Reader<T> reader) throws SQLException {
-        return lend(
-                connection -> {
-                    try (Statement statement = connection.createStatement();
-                            ResultSet result = statement.executeQuery(sql)) {
-                        return reader.read(result);
-                    }
-                });
+    <T> T query(String sql, Jdbc.Reader<T> reader) throws SQLException {
+return lend(connection -> Jdbc.query(connection, sql, reader));
     }
 
     /** Null if the database lacks the syntax, or the user a privilege. */
-    <T> @Nullable T attempt(String sql, Reader<T> reader) throws SQLException {
+    <T> @Nullable T attempt(String sql, Jdbc.Reader<T> reader) throws SQLException {
         try {
             return query(sql, reader);
         } catch (SQLException e) {

@@ -1,5 +1,6 @@
 package io.nextval.server.cli.backup;
 
+import io.nextval.jdbc.queries.Jdbc;
 import io.nextval.server.cli.backup.live.DumpPages;
 import io.nextval.sql.Parser;
 import io.nextval.sql.error.SqlException;
@@ -73,10 +74,7 @@ public final class DumpedAccess {
     }
 
     private static boolean hasSequences(Connection cluster) throws SQLException {
-        try (java.sql.Statement query = cluster.createStatement();
-                ResultSet rows = query.executeQuery("SELECT name FROM nextval.sequences LIMIT 1")) {
-            return rows.next();
-        }
+return Jdbc.hasRow(cluster, "SELECT name FROM nextval.sequences LIMIT 1");
     }
 
     /** Whether the cluster has what a statement about a user, a role or a schema gives. */

@@ -1,5 +1,6 @@
 package io.nextval.server.cli.bench;
 
+import io.nextval.jdbc.queries.Jdbc;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -41,14 +42,7 @@ public record Database(
 
     /** Returns the number of sequencer groups of a Nextval cluster. */
     public int groups() throws SQLException {
-        try (Connection connection = connections.open();
-                Statement statement = connection.createStatement();
-                ResultSet count =
-                        statement.executeQuery(
-                                "SELECT count(*) FROM nextval.groups WHERE slots > 0")) {
-            count.next();
-            return count.getInt(1);
-        }
+try (Connection connection = connections.open()) { String sql = "SELECT count(*) FROM nextval.groups WHERE slots > 0"; return Jdbc.one(connection, sql, count -> count.getInt(1)); }
     }
 
     /** The SQL of a call. */

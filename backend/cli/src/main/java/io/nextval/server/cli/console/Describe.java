@@ -1,5 +1,6 @@
 package io.nextval.server.cli.console;
 
+import io.nextval.jdbc.queries.Jdbc;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -142,14 +143,7 @@ final class Describe {
 
     /** Whether the sequence has a row in {@link #NUMBERED} or {@link #DATED}. */
     private boolean matches(String rows, List<String> name) throws SQLException {
-        try (PreparedStatement statement =
-                session.connection().prepareStatement("SELECT 1" + rows)) {
-            statement.setString(1, name.get(0));
-            statement.setString(2, name.get(1));
-            try (ResultSet row = statement.executeQuery()) {
-                return row.next();
-            }
-        }
+return Jdbc.hasRow(session.connection(), "SELECT 1" + rows, name.get(0), name.get(1));
     }
 
     /** Returns the schema and name of each matching sequence. */
@@ -159,17 +153,6 @@ final class Describe {
                         + FROM
                         + names.condition("schemaname", "sequencename")
                         + " ORDER BY 1, 2";
-        List<List<String>> found = new ArrayList<>();
-        try (PreparedStatement statement = session.connection().prepareStatement(sql)) {
-            for (int i = 0; i < names.parameters().size(); i++) {
-                statement.setString(i + 1, names.parameters().get(i));
-            }
-            try (ResultSet rows = statement.executeQuery()) {
-                while (rows.next()) {
-                    found.add(List.of(rows.getString(1), rows.getString(2)));
-                }
-            }
-        }
-        return found;
+        return Jdbc.list(session.connection(), sql, row -> List.of(row.getString(1), row.getString(2)), names.parameters().toArray());
     }
 }

@@ -1,5 +1,6 @@
 package io.nextval.server.cli.console;
 
+import io.nextval.jdbc.queries.Jdbc;
 import io.nextval.rules.SqlQuotes;
 import io.nextval.server.cli.connect.Target;
 import io.nextval.server.threads.DaemonThreads;
@@ -137,9 +138,7 @@ public final class KnownNames implements AutoCloseable {
         List<String> names = new ArrayList<>();
         try (PreparedStatement statement = open.prepareStatement(SEQUENCES + condition + FIRST)) {
             statement.setQueryTimeout(TIMEOUT_SECONDS);
-            for (int i = 0; i < parameters.size(); i++) {
-                statement.setString(i + 1, parameters.get(i));
-            }
+            Jdbc.bind(statement, parameters);
             try (ResultSet rows = statement.executeQuery()) {
                 while (rows.next()) {
                     String schema = rows.getString(1);

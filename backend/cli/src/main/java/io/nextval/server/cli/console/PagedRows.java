@@ -1,5 +1,6 @@
 package io.nextval.server.cli.console;
 
+import io.nextval.jdbc.queries.Jdbc;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -105,9 +106,7 @@ final class PagedRows implements InvocationHandler, AutoCloseable {
 
     private ResultSet ask(List<String> values) throws SQLException {
         running.accept(statement);
-        for (int i = 0; i < values.size(); i++) {
-            statement.setString(i + 1, values.get(i));
-        }
+        Jdbc.bind(statement, values);
         return statement.executeQuery();
     }
 

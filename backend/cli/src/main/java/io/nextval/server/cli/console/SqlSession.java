@@ -1,5 +1,6 @@
 package io.nextval.server.cli.console;
 
+import io.nextval.jdbc.queries.Jdbc;
 import io.nextval.server.cli.connect.Target;
 import io.nextval.server.cli.console.result.Display;
 import io.nextval.server.cli.console.result.OutputFormat;
@@ -241,9 +242,7 @@ public final class SqlSession implements AutoCloseable {
         } else {
             try (var statement = own.prepareStatement(sql)) {
                 run.statement = statement;
-                for (int i = 0; i < parameters.size(); i++) {
-                    statement.setString(i + 1, parameters.get(i));
-                }
+                Jdbc.bind(statement, parameters);
                 checkNotCancelled(run);
                 try {
                     print(run, statement, statement.execute(), CommandTag.of(sql), title);

@@ -1,5 +1,6 @@
 package io.nextval.server.cli.importing;
 
+import io.nextval.jdbc.queries.Jdbc;
 import io.nextval.rules.SqlQuotes;
 import io.nextval.server.cli.backup.live.CounterPages;
 import io.nextval.server.cli.backup.position.CounterPositions;
@@ -224,7 +225,7 @@ final class CounterImport {
                         : ", on_date => "
                                 + SqlQuotes.literal(Days.text(Math.max(now.day(), target.day())));
         try {
-            TargetCluster.execute(
+            Jdbc.execute(
                     cluster,
                     "SELECT advance(%s, %s, %s%s%s)"
                             .formatted(

@@ -1,5 +1,6 @@
 package io.nextval.server.cli.importing;
 
+import io.nextval.jdbc.queries.Jdbc;
 import io.nextval.server.cli.backup.DumpedAccess;
 import io.nextval.server.cli.backup.live.Definitions;
 import io.nextval.server.cli.backup.records.DumpSource;
@@ -263,7 +264,7 @@ public final class DumpLoader implements AutoCloseable {
         Statement possible = access.withoutMissingUsers(statement);
         try {
             if (possible != null && !options.dryRun() && !lost) {
-                TargetCluster.execute(first, possible.toSql());
+                Jdbc.execute(first, possible.toSql());
             }
             if (options.privileges() && !lost && !(statement instanceof CreateSchema)) {
                 Outcome.Kind done =

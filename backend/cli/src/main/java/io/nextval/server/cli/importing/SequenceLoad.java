@@ -1,5 +1,6 @@
 package io.nextval.server.cli.importing;
 
+import io.nextval.jdbc.queries.Jdbc;
 import io.nextval.server.cli.backup.live.Definitions;
 import io.nextval.server.cli.backup.position.Position;
 import io.nextval.server.cli.ids.ClusterMark;
@@ -215,7 +216,7 @@ final class SequenceLoad {
     private boolean create(Connection cluster, long start) throws SQLException {
         SequenceOptions said = SequenceOptions.of(definition).withStart(start).withLoading(true);
         try {
-            TargetCluster.execute(cluster, new CreateSequence(name, false, said).toSql());
+            Jdbc.execute(cluster, new CreateSequence(name, false, said).toSql());
             return true;
         } catch (SQLException e) {
             if (SqlState.DUPLICATE_TABLE.equals(e.getSQLState())) {
@@ -259,7 +260,7 @@ final class SequenceLoad {
                     new AlterSequence(name, false, end.withLoading(ends ? false : null), null));
         }
         for (Statement statement : statements) {
-            TargetCluster.execute(cluster, statement.toSql());
+            Jdbc.execute(cluster, statement.toSql());
         }
         unfinished = false;
         if (mark != null && !ClusterMark.isSet(cluster, name)) {

@@ -1,5 +1,6 @@
 package io.nextval.server.cli.importing;
 
+import io.nextval.jdbc.queries.Jdbc;
 import io.nextval.rules.SqlQuotes;
 import io.nextval.server.cli.backup.live.Definitions;
 import io.nextval.server.cli.importing.source.SourceReader;
@@ -28,11 +29,7 @@ final class TargetCluster {
     /** The sequences of the connection's schema. */
     TargetCluster(Connection connection) throws SQLException {
         this.connection = connection;
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery("SELECT current_schema()")) {
-            row.next();
-            schema = row.getString(1);
-        }
+        schema = Jdbc.one(connection, "SELECT current_schema()", row -> row.getString(1));
     }
 
     /** The sequences of a schema. */
@@ -67,13 +64,7 @@ final class TargetCluster {
                 }
                 // The sequence is unused since it was created or set, or this user lacks the
                 // privilege.
-                try (Statement position = connection.createStatement();
-                        ResultSet value =
-                                position.executeQuery(
-                                        "SELECT last_value, is_called FROM " + quoted(name))) {
-                    value.next();
-                    return place(row, value.getLong("last_value"), value.getBoolean("is_called"));
-                }
+                return Jdbc.one(connection, "SELECT last_value, is_called FROM " + quoted(name), value -> place(row, value.getLong("last_value"), value.getBoolean("is_called")));
             }
         }
     }
@@ -179,13 +170,7 @@ final class TargetCluster {
     }
 
     private void execute(String sql) throws SQLException {
-        execute(connection, sql);
-    }
-
-    static void execute(Connection cluster, String sql) throws SQLException {
-        try (Statement statement = cluster.createStatement()) {
-            statement.execute(sql);
-        }
+        Jdbc.execute(connection, sql);
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.nextval.server.cli.ranges;
 
+import io.nextval.jdbc.queries.Jdbc;
 import static io.nextval.rules.SqlQuotes.postgresLiteral;
 
 import io.nextval.server.cli.ids.LocalColumn;
@@ -271,7 +272,7 @@ record Changes(Database database, Holding holding, @Nullable Duration delayMax) 
                         member.reserved().stream()
                                 .map(Changes::table)
                                 .collect(Collectors.joining(", ")));
-        Database.Row<Map.Entry<String, String>> locker =
+        Jdbc.Reader<Map.Entry<String, String>> locker =
                 row -> Map.entry(row.getString(1), row.getString(2));
         return database.read(statement -> Database.all(statement, query, locker)).stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (a, b) -> a));

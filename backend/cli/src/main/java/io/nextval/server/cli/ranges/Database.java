@@ -1,5 +1,6 @@
 package io.nextval.server.cli.ranges;
 
+import io.nextval.jdbc.queries.Jdbc;
 import io.nextval.server.cli.connect.SourceDatabase;
 import io.nextval.server.cli.ids.IdSection;
 import io.nextval.server.cli.ranges.Member.Site;
@@ -53,10 +54,6 @@ final class Database implements AutoCloseable {
 
     interface Work<T> {
         T run(Statement statement) throws SQLException;
-    }
-
-    interface Row<T> {
-        T read(ResultSet row) throws SQLException;
     }
 
     /**
@@ -159,7 +156,7 @@ final class Database implements AutoCloseable {
                 + PrimaryCheck.remedy(e);
     }
 
-    static <T> List<T> all(Statement statement, String query, Row<T> reader) throws SQLException {
+    static <T> List<T> all(Statement statement, String query, Jdbc.Reader<T> reader) throws SQLException {
         List<T> all = new ArrayList<>();
         try (ResultSet rows = statement.executeQuery(query)) {
             while (rows.next()) {
@@ -169,7 +166,7 @@ final class Database implements AutoCloseable {
         return all;
     }
 
-    static <T> T one(Statement statement, String query, Row<T> reader) throws SQLException {
+    static <T> T one(Statement statement, String query, Jdbc.Reader<T> reader) throws SQLException {
         List<T> all = all(statement, query, reader);
         if (all.isEmpty()) {
             throw new SQLException("it was changed or dropped while the command read it");

@@ -1,5 +1,6 @@
 package io.nextval.server.cli.ranges;
 
+import io.nextval.jdbc.queries.Jdbc;
 import static io.nextval.rules.SqlQuotes.postgresLiteral;
 
 import io.nextval.server.cli.ids.LocalColumn;
@@ -143,7 +144,7 @@ record Strays(List<Database> databases, Group group, Holding holding) {
 
     private List<Row> rows(Site site, LocalColumn column, String condition) throws SQLException {
         String query = ROWS.formatted(column.sql(), column.tableSql(), condition);
-        Database.Row<Row> reader = row -> new Row(row.getLong(1), row.getString(2));
+        Jdbc.Reader<Row> reader = row -> new Row(row.getLong(1), row.getString(2));
         return database(site).read(statement -> Database.all(statement, query, reader));
     }
 

@@ -1,5 +1,6 @@
 package io.nextval.server.cli.status;
 
+import io.nextval.jdbc.queries.Jdbc;
 import io.nextval.server.cli.status.ClusterStatus.Activity;
 import io.nextval.server.cli.status.ClusterStatus.Event;
 import io.nextval.server.cli.status.ClusterStatus.Group;
@@ -43,11 +44,6 @@ public final class StatusQueries {
     private StatusQueries(Connection connection, int timeoutSeconds) {
         this.connection = connection;
         this.timeoutSeconds = timeoutSeconds;
-    }
-
-    /** A callback for each row of a result. */
-    private interface Row {
-        void read(ResultSet row) throws SQLException;
     }
 
     /**
@@ -251,12 +247,12 @@ each("SELECT * FROM nextval.activity_history ORDER BY seconds_ago", r -> history
         return believed;
     }
 
-    private void each(String sql, Row rows) throws SQLException {
+    private void each(String sql, Jdbc.Visitor visitor) throws SQLException {
         try (Statement statement = connection.createStatement()) {
             statement.setQueryTimeout(timeoutSeconds);
             try (ResultSet found = statement.executeQuery(sql)) {
                 while (found.next()) {
-                    rows.read(found);
+                    visitor.visit(found);
                 }
             }
         }

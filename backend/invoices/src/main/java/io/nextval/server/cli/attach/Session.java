@@ -1,5 +1,6 @@
 package io.nextval.server.cli.attach;
 
+import io.nextval.jdbc.queries.Jdbc;
 import static java.util.Objects.requireNonNullElse;
 
 import io.nextval.numbering.sql.database.Connections;
@@ -66,18 +67,13 @@ record Session(Connection connection) implements Connections, AutoCloseable {
 
     /** Returns the rows of a query as texts, with an empty one for NULL. */
     List<List<String>> rows(String sql) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet result = statement.executeQuery(sql)) {
-            return texts(result);
-        }
+return Jdbc.query(connection, sql, Session::texts);
     }
 
     /** As {@link #rows(String)}, for a query with parameters. */
     List<List<String>> rows(String sql, List<?> values) throws SQLException {
         try (PreparedStatement query = connection.prepareStatement(sql)) {
-            for (int i = 0; i < values.size(); i++) {
-                query.setObject(i + 1, values.get(i));
-            }
+            Jdbc.bind(query, values);
             try (ResultSet result = query.executeQuery()) {
                 return texts(result);
             }

@@ -1,5 +1,6 @@
 package io.nextval.server.cli.audit;
 
+import io.nextval.jdbc.queries.Jdbc;
 import static java.util.Objects.requireNonNull;
 
 import io.nextval.server.auditreport.ReportScope;
@@ -289,21 +290,9 @@ final class AccountReader {
                 .toArray();
     }
 
-    private <T> List<T> query(String sql, DumpPages.RowReader<T> reader, Object... more)
+    private <T> List<T> query(String sql, Jdbc.Reader<T> reader, Object... more)
             throws SQLException {
-        try (PreparedStatement query = cluster.prepareStatement(sql)) {
-            Object[] arguments = arguments(more);
-            for (int i = 0; i < arguments.length; i++) {
-                query.setObject(i + 1, arguments[i]);
-            }
-            List<T> all = new ArrayList<>();
-            try (ResultSet rows = query.executeQuery()) {
-                while (rows.next()) {
-                    all.add(reader.read(rows));
-                }
-            }
-            return all;
-        }
+return Jdbc.list(cluster, sql, reader, arguments(more));
     }
 
     private ReportedAccount account(ResultSet row) throws SQLException {

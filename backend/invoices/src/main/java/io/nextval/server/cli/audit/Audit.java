@@ -1,5 +1,6 @@
 package io.nextval.server.cli.audit;
 
+import io.nextval.jdbc.queries.Jdbc;
 import io.nextval.jdbc.connection.NextvalConnection;
 import io.nextval.rules.SqlQuotes;
 import io.nextval.server.auditreport.AuditReport;
@@ -92,19 +93,16 @@ public final class Audit implements Closeable {
 
     private static ReportOrigin origin(Connection cluster) throws SQLException {
         DatabaseMetaData about = cluster.getMetaData();
-        try (Statement statement = cluster.createStatement();
-                ResultSet user = statement.executeQuery("SELECT current_user")) {
-            user.next();
+        String user = Jdbc.one(cluster, "SELECT current_user", row -> Objects.toString(row.getString(1), ""));
             return new ReportOrigin(
                     cluster.unwrap(NextvalConnection.class).client().clusterId()
                             + " at "
                             + ShownUrl.of(about.getURL()),
-                    Objects.requireNonNullElse(user.getString(1), ""),
+                    user,
                     "nextval "
                             + ServerVersion.current()
                             + " with a node of version "
                             + about.getDatabaseProductVersion());
-        }
     }
 
     private RowStore newTable() {
@@ -232,9 +230,7 @@ public final class Audit implements Closeable {
     public @Nullable Long forget() throws SQLException {
         Long upTo = deleted != null && report.passed() ? deleted.lastNeedless() : null;
         if (upTo != null) {
-            try (Statement statement = cluster.createStatement()) {
-                statement.execute("SELECT forget(" + sequenceLiteral() + ", " + upTo + ")");
-            }
+            Jdbc.execute(cluster, "SELECT forget(" + sequenceLiteral() + ", " + upTo + ")");
         }
         return upTo;
     }
@@ -244,12 +240,7 @@ public final class Audit implements Closeable {
     }
 
     private long settled() throws SQLException {
-        try (Statement statement = cluster.createStatement();
-                ResultSet row =
-                        statement.executeQuery("SELECT settled(" + sequenceLiteral() + ")")) {
-            row.next();
-            return Objects.requireNonNullElse(row.getObject(1, Long.class), Long.MIN_VALUE);
-        }
+return Jdbc.one(cluster, "SELECT settled(" + sequenceLiteral() + ")", row -> Objects.requireNonNullElse(row.getObject(1, Long.class), Long.MIN_VALUE));
     }
 
     /**
@@ -320,11 +311,8 @@ public final class Audit implements Closeable {
 
     /** The cluster's time, with which the times in the accounts compare. */
     public Instant now() throws SQLException {
-        try (Statement statement = cluster.createStatement();
-                ResultSet row = statement.executeQuery("SELECT now() FROM nextval.placement")) {
-            row.next();
-            return Instant.ofEpochMilli(AccountReader.millis(row, 1));
-        }
+String sql = "SELECT now() FROM nextval.placement";
+return Instant.ofEpochMilli(Jdbc.one(cluster, sql, row -> AccountReader.millis(row, 1)));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.nextval.server.cli.ids;
 
+import io.nextval.jdbc.queries.Jdbc;
 import io.nextval.rules.SqlQuotes;
 import io.nextval.sql.model.QualifiedName;
 import io.nextval.wire.optimizers.IdOptimizer;
@@ -60,30 +61,12 @@ public final class ClusterMark {
     /** Returns the sequences that have the mark. */
     public static List<QualifiedName> all(Connection cluster) throws SQLException {
         List<QualifiedName> marked = new ArrayList<>();
-        try (PreparedStatement query =
-                cluster.prepareStatement(
-                        "SELECT schema, name, comment FROM nextval.sequences WHERE comment LIKE ?")) {
-            query.setString(1, '%' + RangeMark.START + '%');
-            try (ResultSet row = query.executeQuery()) {
-                while (row.next()) {
-                    if (RangeMark.isIn(row.getString(3))) {
-                        marked.add(new QualifiedName(row.getString(1), row.getString(2)));
-                    }
-                }
-            }
-        }
-        return marked;
+        Jdbc.forEach(cluster, "SELECT schema, name, comment FROM nextval.sequences WHERE comment LIKE ?", row -> { if (RangeMark.isIn(row.getString(3))) { marked.add(new QualifiedName(row.getString(1), row.getString(2))); } }, '%' + RangeMark.START + '%');
+return marked;
     }
 
     static @Nullable String comment(Connection cluster, QualifiedName name) throws SQLException {
-        try (PreparedStatement query =
-                cluster.prepareStatement(
-                        "SELECT comment FROM nextval.sequences WHERE schema = ? AND name = ?")) {
-            query.setString(1, name.schema());
-            query.setString(2, name.name());
-            try (ResultSet row = query.executeQuery()) {
-                return row.next() ? row.getString(1) : null;
-            }
-        }
+String sql = "SELECT comment FROM nextval.sequences WHERE schema = ? AND name = ?";
+return Jdbc.first(cluster, sql, row -> row.getString(1), name.schema(), name.name());
     }
 }

@@ -1,5 +1,6 @@
 package io.nextval.server.cli.ids;
 
+import io.nextval.jdbc.queries.Jdbc;
 import io.nextval.server.cli.backup.live.Definitions;
 import io.nextval.server.cli.backup.live.LiveSequence;
 import io.nextval.sql.Parser;
@@ -136,12 +137,9 @@ public final class IdRepair {
 
     private void apply(Move move) throws SQLException {
         if (move.creation() != null) {
-            try (Statement statement = cluster.createStatement()) {
-                statement.execute(
-                        new CreateSchema(Objects.requireNonNull(move.name().schema()), true)
-                                .toSql());
-                statement.execute(move.creation());
-            }
+            String schema = Objects.requireNonNull(move.name().schema());
+Jdbc.execute(cluster, new CreateSchema(schema, true).toSql());
+Jdbc.execute(cluster, move.creation());
         }
         if (move.isNeeded()) {
             advance(move);

@@ -1,5 +1,6 @@
 package io.nextval.server.cli.ids;
 
+import io.nextval.jdbc.queries.Jdbc;
 import io.nextval.sql.model.QualifiedName;
 
 import org.jspecify.annotations.Nullable;
@@ -126,19 +127,13 @@ public record LocalCatalog(
             ORDER BY n.nspname, c.relname\
             """;
 
-    private interface RowReader {
-        void read(ResultSet row) throws SQLException;
-    }
-
     public static LocalCatalog read(Connection database) throws SQLException {
         Map<Long, LocalColumn> owners = new HashMap<>();
-        query(
-                database,
+        Jdbc.forEach(database,
                 DESCRIBED.formatted(OWNERS),
                 row -> owners.put(row.getLong("sequence"), column(row)));
         Map<Long, List<LocalColumn>> filled = new HashMap<>();
-        query(
-                database,
+        Jdbc.forEach(database,
                 DESCRIBED.formatted(FILLED),
                 row -> {
                     if (row.getBoolean("is_number")) {
@@ -146,8 +141,7 @@ public record LocalCatalog(
                                 .add(column(row));
                     }
                 });
-        List<LocalSequence> sequences = new ArrayList<>();
-        query(database, SEQUENCES, row -> sequences.add(sequence(row, owners, filled)));
+        List<LocalSequence> sequences = Jdbc.list(database, SEQUENCES, row -> sequence(row, owners, filled));
         return new LocalCatalog(sequences, foreignKeys(database));
     }
 
@@ -173,8 +167,7 @@ public record LocalCatalog(
             throws SQLException {
         Map<String, LocalColumn> referring = new HashMap<>();
         Map<String, LocalColumn> referred = new HashMap<>();
-        query(
-                database,
+        Jdbc.forEach(database,
                 DESCRIBED.formatted(FOREIGN_KEYS),
                 row ->
                         (row.getBoolean("refers") ? referring : referred)
@@ -193,14 +186,7 @@ public record LocalCatalog(
         if (parts.size() == 2) {
             parts.add(0, null);
         }
-        try (PreparedStatement query = database.prepareStatement(DESCRIBED.formatted(NAMED))) {
-            for (int i = 0; i < parts.size(); i++) {
-                query.setString(i + 1, parts.get(i));
-            }
-            try (ResultSet row = query.executeQuery()) {
-                return row.next() ? column(row) : null;
-            }
-        }
+        return Jdbc.first(database, DESCRIBED.formatted(NAMED), LocalCatalog::column, parts.toArray());
     }
 
     /** Returns the other columns that refer to these, directly or not. */
@@ -225,15 +211,5 @@ public record LocalCatalog(
                 row.getString("type"),
                 row.getBoolean("is_identity"),
                 row.getString("default_sql"));
-    }
-
-    private static void query(Connection database, String sql, RowReader reader)
-            throws SQLException {
-        try (PreparedStatement query = database.prepareStatement(sql);
-                ResultSet rows = query.executeQuery()) {
-            while (rows.next()) {
-                reader.read(rows);
-            }
-        }
     }
 }

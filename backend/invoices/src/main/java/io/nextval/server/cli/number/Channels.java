@@ -1,5 +1,6 @@
 package io.nextval.server.cli.number;
 
+import io.nextval.jdbc.queries.Jdbc;
 import io.nextval.numbering.Document;
 import io.nextval.numbering.DocumentTable;
 import io.nextval.numbering.SqlStates;
@@ -43,18 +44,8 @@ record Channels(DatabasePool pool, String table, boolean hasTrigger) {
             """;
 
     static Channels of(InvoiceTable table, DatabasePool pool) throws SQLException {
-        return pool.lend(
-                connection -> {
-                    try (PreparedStatement query = connection.prepareStatement(LOOKUP)) {
-                        query.setString(1, DUE);
-                        query.setString(2, table.name());
-                        try (ResultSet row = query.executeQuery()) {
-                            return row.next()
-                                    ? new Channels(pool, row.getString(1), row.getBoolean(2))
-                                    : new Channels(pool, table.name(), false);
-                        }
-                    }
-                });
+Jdbc.Reader<Channels> reader = row -> row.next() ? new Channels(pool, row.getString(1), row.getBoolean(2)) : new Channels(pool, table.name(), false);
+return pool.lend(connection -> Jdbc.query(connection, LOOKUP, reader, DUE, table.name()));
     }
 
     /** Returns the id in a payload of {@link #DUE}; null if the payload is about another table. */

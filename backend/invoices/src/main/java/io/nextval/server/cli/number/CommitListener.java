@@ -1,5 +1,6 @@
 package io.nextval.server.cli.number;
 
+import io.nextval.jdbc.queries.Jdbc;
 import io.nextval.numbering.DocumentTable;
 import io.nextval.numbering.Log;
 import io.nextval.numbering.numberer.Numberer;
@@ -71,9 +72,7 @@ final class CommitListener {
     }
 
     private void listen(Connection connection) throws SQLException {
-        try (Statement statement = connection.createStatement()) {
-            statement.execute("LISTEN " + Channels.DUE);
-        }
+        Jdbc.execute(connection, "LISTEN " + Channels.DUE);
         listening = true;
         log.succeeded(action);
         Resources.LOG.info("listening for commits in {}", pool.database().shown());

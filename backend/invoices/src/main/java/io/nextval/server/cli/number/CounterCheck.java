@@ -1,5 +1,6 @@
 package io.nextval.server.cli.number;
 
+import io.nextval.jdbc.queries.Jdbc;
 import io.nextval.numbering.SequenceName;
 import io.nextval.numbering.sql.database.Database;
 import io.nextval.server.cli.attach.CounterComparison;
@@ -188,12 +189,6 @@ final class CounterCheck {
     }
 
     private static boolean hasDrawn(Connection cluster, SequenceName sequence) throws SQLException {
-        try (PreparedStatement query = cluster.prepareStatement(ANY_DRAW)) {
-            query.setString(1, sequence.schema());
-            query.setString(2, sequence.name());
-            try (ResultSet row = query.executeQuery()) {
-                return row.next();
-            }
-        }
+return Jdbc.hasRow(cluster, ANY_DRAW, sequence.schema(), sequence.name());
     }
 }

@@ -1,5 +1,6 @@
 package io.nextval.server.cli.number;
 
+import io.nextval.jdbc.queries.Jdbc;
 import io.nextval.numbering.SequenceName;
 import io.nextval.numbering.ledger.Account;
 import io.nextval.numbering.ledger.Connector;
@@ -234,9 +235,7 @@ final class Forecast {
     private List<String> row(String sql, List<String> values) throws SQLException {
         try (Connection connection = cluster.open();
                 PreparedStatement query = connection.prepareStatement(sql)) {
-            for (int i = 0; i < values.size(); i++) {
-                query.setString(i + 1, values.get(i));
-            }
+            Jdbc.bind(query, values);
             try (ResultSet row = query.executeQuery()) {
                 List<String> cells = new ArrayList<>();
                 int columns = row.next() ? row.getMetaData().getColumnCount() : 0;

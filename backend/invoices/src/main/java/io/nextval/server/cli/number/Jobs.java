@@ -1,5 +1,6 @@
 package io.nextval.server.cli.number;
 
+import io.nextval.jdbc.queries.Jdbc;
 import static java.util.Objects.requireNonNull;
 
 import io.nextval.numbering.ledger.Ledger;
@@ -234,20 +235,12 @@ public record Jobs(Resources resources, Duration patience, Streams streams) {
                                 description.when());
         long drafts;
         try {
-            drafts = resources.pool(table).lend(connection -> firstLong(connection, sql));
+            drafts = resources.pool(table).lend(connection -> Jdbc.one(connection, sql, row -> row.getLong(1)));
         } catch (SQLException e) {
             throw CheckedTable.failure(table, e);
         }
         streams.report(
                 "  drafts, which the condition " + columns.when() + " leaves out: " + drafts);
-    }
-
-    private static long firstLong(Connection connection, String sql) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(sql)) {
-            row.next();
-            return row.getLong(1);
-        }
     }
 
     /** Compares the counters with all tables of their sequence, when the first has its turn. */

@@ -1,5 +1,6 @@
 package io.nextval.server.cli.number;
 
+import io.nextval.jdbc.queries.Jdbc;
 import static java.util.Objects.requireNonNull;
 
 import io.nextval.numbering.Batches;
@@ -180,15 +181,7 @@ final class LogDatabase implements AutoCloseable {
                                 columns.table(),
                                 columns.number().sql(),
                                 columns.scope());
-        try (PreparedStatement query = connection.prepareStatement(sql)) {
-            query.setLong(1, least);
-            query.setLong(2, greatest);
-            try (ResultSet row = query.executeQuery()) {
-                while (row.next()) {
-                    to.accept(row.getLong(1));
-                }
-            }
-        }
+        Jdbc.forEach(connection, sql, row -> to.accept(row.getLong(1)), least, greatest);
     }
 
     /** Those of the keys that a row has, whatever its state. */
@@ -263,9 +256,7 @@ final class LogDatabase implements AutoCloseable {
                                         locks && isMySql() ? " LOCK IN SHARE MODE" : "");
                 try (PreparedStatement query = connection.prepareStatement(sql)) {
                     query.setQueryTimeout(locks ? LOCK_SECONDS : 0);
-                    for (int i = 0; i < values.size(); i++) {
-                        query.setObject(i + 1, values.get(i));
-                    }
+                    Jdbc.bind(query, values);
                     try (ResultSet row = query.executeQuery()) {
                         while (row.next()) {
                             found.add(requireNonNull(KeyType.read(row, 1)));

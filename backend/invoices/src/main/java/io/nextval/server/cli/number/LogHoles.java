@@ -1,5 +1,6 @@
 package io.nextval.server.cli.number;
 
+import io.nextval.jdbc.queries.Jdbc;
 import static java.util.Objects.requireNonNull;
 
 import io.nextval.numbering.RowKey;
@@ -187,22 +188,6 @@ final class LogHoles {
     }
 
     private List<Entry> accounts(String condition) throws SQLException {
-        try (PreparedStatement query = cluster.prepareStatement(ACCOUNTS + condition)) {
-            query.setString(1, sequence.schema());
-            query.setString(2, sequence.name());
-            List<Entry> entries = new ArrayList<>();
-            try (ResultSet row = query.executeQuery()) {
-                while (row.next()) {
-                    entries.add(
-                            new Entry(
-                                    new Span(row.getLong(1), row.getLong(2)),
-                                    row.getString(3),
-                                    RowKey.uuidOf(Objects.toString(row.getString(4), "")),
-                                    row.getString(5),
-                                    row.getString(6)));
-                }
-            }
-            return entries;
-        }
+return Jdbc.list(cluster, ACCOUNTS + condition, row -> new Entry(new Span(row.getLong(1), row.getLong(2)), row.getString(3), RowKey.uuidOf(Objects.toString(row.getString(4), "")), row.getString(5), row.getString(6)), sequence.schema(), sequence.name());
     }
 }

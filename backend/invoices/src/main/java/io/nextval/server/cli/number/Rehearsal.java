@@ -1,5 +1,6 @@
 package io.nextval.server.cli.number;
 
+import io.nextval.jdbc.queries.Jdbc;
 import io.nextval.numbering.Log;
 import io.nextval.numbering.ledger.Connector;
 import io.nextval.numbering.numberer.Backlog.Summary;
@@ -78,19 +79,8 @@ record Rehearsal(
                     List.of(
                             "nextval.series WHERE sequence_schema = ? AND sequence_name = ?",
                             "nextval.sequence_usage WHERE \"schema\" = ? AND name = ?")) {
-                try (PreparedStatement query =
-                        connection.prepareStatement(
-                                "SELECT 1 FROM "
-                                        + source
-                                        + " AND forgotten_up_to IS NOT NULL LIMIT 1")) {
-                    query.setString(1, rows.sequence().schema());
-                    query.setString(2, rows.sequence().name());
-                    try (ResultSet found = query.executeQuery()) {
-                        if (found.next()) {
-                            return true;
-                        }
-                    }
-                }
+                String sql = "SELECT 1 FROM " + source + " AND forgotten_up_to IS NOT NULL LIMIT 1";
+if (Jdbc.hasRow(connection, sql, rows.sequence().schema(), rows.sequence().name())) { return true; }
             }
             return false;
         }

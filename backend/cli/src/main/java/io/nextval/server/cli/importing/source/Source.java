@@ -1,5 +1,6 @@
 package io.nextval.server.cli.importing.source;
 
+import io.nextval.jdbc.queries.Jdbc;
 import io.nextval.server.config.StartupException;
 
 import org.jspecify.annotations.Nullable;
@@ -107,9 +108,7 @@ public final class Source {
             connection.setReadOnly(true);
             return;
         }
-        try (Statement statement = connection.createStatement()) {
-            statement.execute("SET SESSION TRANSACTION READ ONLY");
-        }
+        Jdbc.execute(connection, "SET SESSION TRANSACTION READ ONLY");
     }
 
     /** Reads the schemas through the given catalog. */

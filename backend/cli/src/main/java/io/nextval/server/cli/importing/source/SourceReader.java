@@ -1,5 +1,7 @@
 package io.nextval.server.cli.importing.source;
 
+import io.nextval.jdbc.queries.Jdbc;
+import java.util.Arrays;
 import io.nextval.rules.SqlQuotes;
 import io.nextval.sql.error.SqlState;
 
@@ -51,11 +53,6 @@ public final class SourceReader {
     /** Reads one sequence. */
     interface Read {
         Finding read() throws SQLException;
-    }
-
-    /** Processes the current row. */
-    interface RowTaker {
-        void take(ResultSet row) throws SQLException;
     }
 
     /**
@@ -142,15 +139,13 @@ public final class SourceReader {
     }
 
     /** Runs a query with parameters, and passes each row to the taker. */
-    void query(String sql, RowTaker taker, String... parameters) throws SQLException {
+    void query(String sql, Jdbc.Visitor visitor, String... parameters) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
-            for (int i = 0; i < parameters.length; i++) {
-                statement.setString(i + 1, parameters[i]);
-            }
+            Jdbc.bind(statement, Arrays.asList(parameters));
             try (ResultSet rows = statement.executeQuery()) {
                 refuseOld(statement.getWarnings());
                 while (rows.next()) {
-                    taker.take(rows);
+                    visitor.visit(rows);
                 }
             }
         }
@@ -172,9 +167,7 @@ public final class SourceReader {
 
     /** Executes a statement that changes a session setting. */
     void execute(String sql) throws SQLException {
-        try (Statement statement = connection.createStatement()) {
-            statement.execute(sql);
-        }
+Jdbc.execute(connection, sql);
     }
 
     /** The greatest value of a column, or the least one if the sequence counts down. */

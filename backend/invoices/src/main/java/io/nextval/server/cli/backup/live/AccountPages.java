@@ -1,5 +1,6 @@
 package io.nextval.server.cli.backup.live;
 
+import io.nextval.jdbc.queries.Jdbc;
 import io.nextval.server.cli.backup.records.RecordBatches;
 import io.nextval.server.cli.backup.records.RecordSink;
 import io.nextval.server.command.value.AccountEntry;
@@ -108,15 +109,8 @@ public final class AccountPages {
 
     /** Read before the accounts, so that it lies before the first of them. */
     private @Nullable Long forgotten(QualifiedName name) throws SQLException {
-        try (PreparedStatement query =
-                cluster.prepareStatement(
-                        "SELECT forgotten_up_to FROM nextval.sequence_usage WHERE schema = ? AND name = ?")) {
-            query.setString(1, schema(name));
-            query.setString(2, name.name());
-            try (ResultSet row = query.executeQuery()) {
-                return row.next() ? row.getObject(1, Long.class) : null;
-            }
-        }
+String sql = "SELECT forgotten_up_to FROM nextval.sequence_usage WHERE schema = ? AND name = ?";
+return Jdbc.first(cluster, sql, row -> row.getObject(1, Long.class), schema(name), name.name());
     }
 
     private static AccountEntry entry(ResultSet row, long increment) throws SQLException {

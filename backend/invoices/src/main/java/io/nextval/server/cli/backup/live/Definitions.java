@@ -1,5 +1,6 @@
 package io.nextval.server.cli.backup.live;
 
+import io.nextval.jdbc.queries.Jdbc;
 import io.nextval.sql.Parser;
 import io.nextval.sql.error.SqlException;
 import io.nextval.sql.error.SqlState;
@@ -56,14 +57,7 @@ public final class Definitions {
         if (!create.options().numbering().scrambles()) {
             return create;
         }
-        try (PreparedStatement query = cluster.prepareStatement("SELECT secret_of(?)")) {
-            query.setString(1, create.name().toSql());
-            try (ResultSet row = query.executeQuery()) {
-                row.next();
-                Secret secret = new Secret(Objects.requireNonNullElse(row.getString(1), ""));
-                return new CreateSequence(
-                        create.name(), false, create.options().withSecrets(secret, Secret.NONE));
-            }
+        try { Secret secret = Jdbc.one(cluster, "SELECT secret_of(?)", row -> new Secret(Objects.requireNonNullElse(row.getString(1), "")), create.name().toSql()); return new CreateSequence(create.name(), false, create.options().withSecrets(secret, Secret.NONE));
         } catch (SQLException e) {
             if (SqlState.INSUFFICIENT_PRIVILEGE.equals(e.getSQLState())) {
                 return create;

@@ -1,5 +1,7 @@
 package io.nextval.server.cli.backup.live;
 
+import io.nextval.jdbc.queries.Jdbc;
+import java.util.Arrays;
 import io.nextval.server.cli.backup.position.Rate;
 import io.nextval.server.cli.backup.position.RateNote;
 import io.nextval.sql.Parser;
@@ -72,11 +74,6 @@ public final class DumpPages {
         public AdvanceCounters.Position position() {
             return new AdvanceCounters.Position("", Days.NONE, lastValue, called);
         }
-    }
-
-    /** Reads the current row. */
-    public interface RowReader<T> {
-        T read(ResultSet row) throws SQLException;
     }
 
     public DumpPages(Connection cluster) {
@@ -182,20 +179,9 @@ public final class DumpPages {
     }
 
     /** The rows of a query whose last parameter is a LIMIT. */
-    public <T> List<T> page(String sql, RowReader<T> reader, Object... after) throws SQLException {
-        while (true) {
-            try (PreparedStatement query = cluster.prepareStatement(sql)) {
-                for (int i = 0; i < after.length; i++) {
-                    query.setObject(i + 1, after[i]);
-                }
-                query.setInt(after.length + 1, rowsMax);
-                List<T> page = new ArrayList<>();
-                try (ResultSet rows = query.executeQuery()) {
-                    while (rows.next()) {
-                        page.add(reader.read(rows));
-                    }
-                }
-                return page;
+    public <T> List<T> page(String sql, Jdbc.Reader<T> reader, Object... after) throws SQLException {
+        Object[] values = Arrays.copyOf(after, after.length + 1);
+while (true) { values[after.length] = rowsMax; try { return Jdbc.list(cluster, sql, reader, values);
             } catch (SQLException e) {
                 if (!SqlState.PROGRAM_LIMIT.equals(e.getSQLState()) || rowsMax == 1) {
                     throw e;

@@ -1,5 +1,6 @@
 package io.nextval.server.cli.backup.live;
 
+import io.nextval.jdbc.queries.Jdbc;
 import io.nextval.server.cli.backup.position.CounterSettings;
 import io.nextval.server.cli.backup.records.RecordBatches;
 import io.nextval.server.cli.backup.records.RecordSink;
@@ -62,11 +63,6 @@ public record LiveSequence(Connection cluster, QualifiedName name, SequenceDefin
 
     /** The position of a sequence without counters. */
     public AdvanceCounters.Position ownPosition() throws SQLException {
-        try (Statement query = cluster.createStatement();
-                ResultSet row =
-                        query.executeQuery("SELECT last_value, is_called FROM " + name.toSql())) {
-            row.next();
-            return new AdvanceCounters.Position("", Days.NONE, row.getLong(1), row.getBoolean(2));
-        }
+return Jdbc.one(cluster, "SELECT last_value, is_called FROM " + name.toSql(), row -> new AdvanceCounters.Position("", Days.NONE, row.getLong(1), row.getBoolean(2)));
     }
 }
