@@ -4,10 +4,10 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
-/** The SHA-256 of short texts. Thread-safe. */
+/** Computes SHA-256. Thread-safe. */
 public final class Sha256 {
     /** Never updated. Copying it costs less than a search among the security providers. */
-    private static final MessageDigest EMPTY = find();
+    private static final MessageDigest EMPTY = newDigest();
 
     private Sha256() {}
 
@@ -17,12 +17,13 @@ public final class Sha256 {
         try {
             digest = (MessageDigest) EMPTY.clone();
         } catch (CloneNotSupportedException ofAnotherProvider) {
-            digest = find();
+            digest = newDigest();
         }
         return digest.digest(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    private static MessageDigest find() {
+    /** Returns a new digest, for bytes or for a stream. */
+public static MessageDigest newDigest() {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {

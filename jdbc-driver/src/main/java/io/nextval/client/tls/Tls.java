@@ -1,5 +1,6 @@
 package io.nextval.client.tls;
 
+import io.nextval.rules.Sha256;
 import org.jspecify.annotations.Nullable;
 
 import java.io.EOFException;
@@ -112,12 +113,8 @@ public final class Tls {
         if (server == null) {
             return null;
         }
-        try {
-            byte[] key = server.getPublicKey().getEncoded();
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(key));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JVM has SHA-256", e);
-        }
+        byte[] key = server.getPublicKey().getEncoded();
+return HexFormat.of().formatHex(Sha256.newDigest().digest(key));
     }
 
     /** Returns the certificate that the server presented, or null. */

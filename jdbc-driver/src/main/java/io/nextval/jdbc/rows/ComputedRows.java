@@ -76,16 +76,6 @@ public final class ComputedRows implements Rows {
     }
 
     @Override
-    public boolean isNumber(int column) {
-        return false;
-    }
-
-    @Override
-    public long number(long row, int column) {
-        throw new IllegalStateException();
-    }
-
-    @Override
     public @Nullable Object object(long row, int column) throws SQLException {
         try {
             compute(row);

@@ -82,16 +82,6 @@ public final class KeyRows implements Rows {
     }
 
     @Override
-    public boolean isNumber(int column) {
-        return false;
-    }
-
-    @Override
-    public long number(long row, int column) {
-        throw new IllegalStateException();
-    }
-
-    @Override
     public @Nullable Object object(long row, int column) throws SQLException {
         if (row < before) {
             before = 0;

@@ -12,16 +12,6 @@ public record ListedRows(List<List<@Nullable Object>> rows) implements Rows {
     }
 
     @Override
-    public boolean isNumber(int column) {
-        return false;
-    }
-
-    @Override
-    public long number(long row, int column) {
-        throw new IllegalStateException();
-    }
-
-    @Override
     public @Nullable Object object(long row, int column) {
         return rows.get((int) row).get(column);
     }

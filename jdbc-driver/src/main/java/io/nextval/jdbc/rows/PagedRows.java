@@ -38,16 +38,6 @@ public final class PagedRows implements Rows {
     }
 
     @Override
-    public boolean isNumber(int column) {
-        return false;
-    }
-
-    @Override
-    public long number(long row, int column) {
-        throw new IllegalStateException();
-    }
-
-    @Override
     public @Nullable Object object(long row, int column) {
         return rows.get((int) row).get(column);
     }

@@ -10,9 +10,9 @@ public sealed interface Rows
     long count();
 
     /** Whether {@link #number} serves the column. */
-    boolean isNumber(int column);
+    default boolean isNumber(int column) { return false; }
 
-    long number(long row, int column);
+    default long number(long row, int column) { throw new IllegalStateException(); }
 
     @Nullable Object object(long row, int column) throws SQLException;
 }

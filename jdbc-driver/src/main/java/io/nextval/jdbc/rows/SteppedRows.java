@@ -111,16 +111,6 @@ public final class SteppedRows implements Rows {
     }
 
     @Override
-    public boolean isNumber(int column) {
-        return false;
-    }
-
-    @Override
-    public long number(long row, int column) {
-        throw new IllegalStateException();
-    }
-
-    @Override
     public @Nullable Object object(long row, int column) {
         return piece.get((int) (row - start)).get(column);
     }

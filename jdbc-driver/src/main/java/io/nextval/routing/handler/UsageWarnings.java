@@ -48,7 +48,7 @@ final class UsageWarnings {
                 && mayMakeLocalIds(sql, route)
                 && traced.size() < TEXTS_MAX
                 && traced.add(sql.hashCode())
-                && isOfEclipseLink()
+                && isCalledFrom("org.eclipse.persistence.sequencing.")
                 && !usesRange(sql, route, ranged.get())
                 && !logged.getAndSet(true)) {
             LOG.warning(
@@ -74,14 +74,6 @@ final class UsageWarnings {
                         .anyMatch(ranged::contains);
     }
 
-    private static boolean isOfEclipseLink() {
-        return StackWalker.getInstance()
-                .walk(
-                        frames ->
-                                frames.map(StackWalker.StackFrame::getClassName)
-                                        .anyMatch(
-                                                name ->
-                                                        name.startsWith(
-                                                                "org.eclipse.persistence.sequencing.")));
-    }
+    /** Whether a class whose name has this prefix is among the callers. */
+static boolean isCalledFrom(String prefix) { return StackWalker.getInstance().walk(frames -> frames.anyMatch(frame -> frame.getClassName().startsWith(prefix))); }
 }

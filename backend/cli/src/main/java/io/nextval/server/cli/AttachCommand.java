@@ -216,16 +216,8 @@ final class AttachCommand implements Callable<Integer> {
                                 acceptsOrder),
                         takesOverAgain,
                         Duration.ofSeconds(timeout));
-        try (Connection cluster = connect(target)) {
+        try (Connection cluster = ConnectionOptions.connect(target)) {
             return Attachment.run(request, cluster, streams);
-        }
-    }
-
-    private static Connection connect(Target target) {
-        try {
-            return target.connect();
-        } catch (SQLException e) {
-            throw ConnectionOptions.connectionFailure(target, e);
         }
     }
 

@@ -128,7 +128,7 @@ final class RangesCommand implements Callable<Integer> {
     private int watch(Target target) {
         Shutdown shutdown = new Shutdown();
         List.of("TERM", "INT").forEach(name -> Signals.register(name, shutdown::begin));
-        new RangeService(this::sections, () -> connect(target), delayMax(), shutdown)
+        new RangeService(this::sections, () -> ConnectionOptions.connect(target), delayMax(), shutdown)
                 .run(
                         interval == null ? INTERVAL : NumberCommand.seconds(interval, "--interval"),
                         http == null ? null : NumberCommand.address(http));
@@ -140,7 +140,7 @@ final class RangesCommand implements Callable<Integer> {
         SingleRun run = new SingleRun(sections(), delayMax(), streams);
         Connection cluster;
         try {
-            cluster = connect(target);
+            cluster = ConnectionOptions.connect(target);
         } catch (StartupException e) {
             if (e.exitCode() == StartupException.EXIT_ADDRESS) {
                 // The report of repeated ids and the repair of bounds need no cluster.
@@ -161,14 +161,6 @@ final class RangesCommand implements Callable<Integer> {
                     "bad value " + maxDelay + " for --max-delay; allowed: 0.01 to 30 seconds");
         }
         return maxDelay == null ? null : NumberCommand.seconds(maxDelay, "--max-delay");
-    }
-
-    private static Connection connect(Target target) {
-        try {
-            return target.connect();
-        } catch (SQLException e) {
-            throw ConnectionOptions.connectionFailure(target, e);
-        }
     }
 
     private List<IdSection> sections() {

@@ -1,5 +1,6 @@
 package io.nextval.server.cli;
 
+import io.nextval.server.threads.DaemonThreads;
 import io.nextval.server.cli.terminal.Streams;
 import io.nextval.server.config.ConfigLoader;
 import io.nextval.server.config.NodeConfig;
@@ -187,8 +188,6 @@ public final class ServerCommand implements Callable<Integer> {
     }
 
     private static void daemon(Runnable action, String name) {
-        Thread thread = new Thread(action, name);
-        thread.setDaemon(true);
-        thread.start();
+DaemonThreads.unstarted(name, action).start();
     }
 }

@@ -1,5 +1,6 @@
 package io.nextval.server.cli.backup;
 
+import io.nextval.rules.Sha256;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.OutputStreamWriter;
@@ -18,11 +19,7 @@ final class ChecksumWriter extends Writer {
 
     ChecksumWriter(Writer out) {
         this.out = out;
-        try {
-            digest = MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JVM has SHA-256", e);
-        }
+        digest = Sha256.newDigest();
         digested =
                 new OutputStreamWriter(
                         new DigestOutputStream(OutputStream.nullOutputStream(), digest),

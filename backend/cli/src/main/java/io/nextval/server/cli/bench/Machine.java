@@ -1,5 +1,6 @@
 package io.nextval.server.cli.bench;
 
+import io.nextval.server.threads.DaemonThreads;
 import org.HdrHistogram.Histogram;
 
 import java.io.IOException;
@@ -65,9 +66,7 @@ public record Machine(long fsyncNanos, long roundTripNanos, String fileSystem) {
                 Socket far = listener.accept()) {
             near.setTcpNoDelay(true);
             far.setTcpNoDelay(true);
-            Thread echo = new Thread(() -> echo(far), "echo");
-            echo.setDaemon(true);
-            echo.start();
+            DaemonThreads.unstarted("echo", () -> echo(far)).start();
             OutputStream out = near.getOutputStream();
             InputStream in = near.getInputStream();
             return median(

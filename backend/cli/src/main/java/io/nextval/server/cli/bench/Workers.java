@@ -1,5 +1,6 @@
 package io.nextval.server.cli.bench;
 
+import io.nextval.server.threads.DaemonThreads;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
@@ -61,8 +62,7 @@ public final class Workers implements AutoCloseable {
         List<Thread> threads = new ArrayList<>();
         for (Worker worker : workers) {
             worker.prepare(TimeUnit.MILLISECONDS.toNanos(millis), start);
-            Thread thread = new Thread(worker, "bench-" + threads.size());
-            thread.setDaemon(true);
+            Thread thread = DaemonThreads.unstarted("bench-" + threads.size(), worker);
             thread.start();
             threads.add(thread);
         }

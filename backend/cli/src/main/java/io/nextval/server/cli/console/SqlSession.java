@@ -1,5 +1,6 @@
 package io.nextval.server.cli.console;
 
+import io.nextval.server.threads.DaemonThreads;
 import io.nextval.jdbc.queries.Jdbc;
 import io.nextval.server.cli.connect.Target;
 import io.nextval.server.cli.console.result.Display;
@@ -340,9 +341,7 @@ public final class SqlSession implements AutoCloseable {
         Connection left = connection;
         connection = null;
         if (left != null) {
-            Thread closer = new Thread(() -> closeQuietly(left), "nextval-sql-close");
-            closer.setDaemon(true);
-            closer.start();
+            DaemonThreads.unstarted("nextval-sql-close", () -> closeQuietly(left)).start();
         }
     }
 

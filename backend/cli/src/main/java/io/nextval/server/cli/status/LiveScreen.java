@@ -1,5 +1,6 @@
 package io.nextval.server.cli.status;
 
+import io.nextval.server.threads.DaemonThreads;
 import org.jline.terminal.Attributes;
 import org.jline.terminal.Size;
 import org.jline.terminal.Terminal;
@@ -83,8 +84,8 @@ public final class LiveScreen implements AutoCloseable {
      */
     public @Nullable ClusterStatus show(Supplier<ClusterStatus> looks, long pauseMillis)
             throws InterruptedException {
-        daemon("status-looks", () -> look(looks, pauseMillis));
-        daemon("status-keys", this::readKeys);
+        DaemonThreads.unstarted("status-looks", () -> look(looks, pauseMillis)).start();
+        DaemonThreads.unstarted("status-keys", this::readKeys).start();
         ClusterStatus last = null;
         while (true) {
             Event event = events.take();
@@ -97,12 +98,6 @@ public final class LiveScreen implements AutoCloseable {
                 draw(last);
             }
         }
-    }
-
-    private static void daemon(String name, Runnable work) {
-        Thread thread = new Thread(work, name);
-        thread.setDaemon(true);
-        thread.start();
     }
 
     private void look(Supplier<ClusterStatus> looks, long pauseMillis) {

@@ -1,5 +1,6 @@
 package io.nextval.server.cli.audit;
 
+import io.nextval.rules.Sha256;
 import io.nextval.server.cli.documents.source.DescribedTable;
 import io.nextval.server.cli.documents.source.DocumentSource;
 import io.nextval.server.config.StartupException;
@@ -64,7 +65,7 @@ final class SourceProofs {
     }
 
     private DocumentSource watchInput(DocumentSource.Input input) {
-        MessageDigest digest = sha256();
+        MessageDigest digest = Sha256.newDigest();
         Writer copy = new OutputStreamWriter(into(digest), StandardCharsets.UTF_8);
         proofs.add(
                 () -> {
@@ -96,7 +97,7 @@ final class SourceProofs {
     }
 
     private static String checksum(Path file) throws IOException {
-        MessageDigest digest = sha256();
+        MessageDigest digest = Sha256.newDigest();
         try (InputStream in = Files.newInputStream(file)) {
             in.transferTo(into(digest));
         }
@@ -105,13 +106,5 @@ final class SourceProofs {
 
     private static OutputStream into(MessageDigest digest) {
         return new DigestOutputStream(OutputStream.nullOutputStream(), digest);
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JVM has SHA-256", e);
-        }
     }
 }

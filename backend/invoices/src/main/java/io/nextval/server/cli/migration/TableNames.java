@@ -1,5 +1,6 @@
 package io.nextval.server.cli.migration;
 
+import io.nextval.rules.Sha256;
 import io.nextval.numbering.sql.SqlTable;
 import io.nextval.numbering.sql.TablePlaces;
 import io.nextval.numbering.sql.database.Connections;
@@ -58,14 +59,7 @@ public final class TableNames {
     }
 
     private static String digest(String text) {
-        try {
-            byte[] digest =
-                    MessageDigest.getInstance("SHA-256")
-                            .digest(text.getBytes(StandardCharsets.UTF_8));
-            return HexFormat.of().formatHex(digest).substring(0, DIGEST_CHARS);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
+return HexFormat.of().formatHex(Sha256.of(text)).substring(0, DIGEST_CHARS);
     }
 
     /** The name is the same when an interrupted restore is repeated. */

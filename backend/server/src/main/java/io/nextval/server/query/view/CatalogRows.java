@@ -280,7 +280,7 @@ public final class CatalogRows {
         return text.isEmpty() ? null : text;
     }
 
-    private static @Nullable Object[] row(@Nullable Object... values) {
+    static @Nullable Object[] row(@Nullable Object... values) {
         return values;
     }
 }

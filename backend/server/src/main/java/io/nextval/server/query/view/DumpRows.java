@@ -1,5 +1,6 @@
 package io.nextval.server.query.view;
 
+import static io.nextval.server.query.view.CatalogRows.row;
 import io.nextval.server.command.value.Privileges;
 import io.nextval.server.query.run.CatalogState;
 import io.nextval.server.query.run.Execution;
@@ -203,9 +204,5 @@ public final class DumpRows {
         StringBuilder text = new StringBuilder();
         statements.forEach(statement -> text.append(statement.toSql()).append(";\n"));
         return text.toString();
-    }
-
-    private static @Nullable Object[] row(@Nullable Object... values) {
-        return values;
     }
 }

@@ -1,5 +1,6 @@
 package io.nextval.server.query.view;
 
+import static io.nextval.server.query.view.CatalogRows.row;
 import io.nextval.server.cluster.MoveProgress;
 import io.nextval.server.command.value.Task;
 import io.nextval.server.state.GroupState;
@@ -85,9 +86,5 @@ final class MoveRows {
                         CatalogRows.known(progress.leaderZone()),
                         committed,
                         committed - (progress.unfinished() == null ? 0 : 1)));
-    }
-
-    private static @Nullable Object[] row(@Nullable Object... values) {
-        return values;
     }
 }

@@ -1,5 +1,6 @@
 package io.nextval.server.query.view;
 
+import static io.nextval.server.query.view.CatalogRows.row;
 import io.nextval.server.command.value.Privileges;
 import io.nextval.server.query.run.Actor;
 import io.nextval.server.query.run.Execution;
@@ -367,9 +368,5 @@ public final class PgRows {
                 null,
                 null,
                 null);
-    }
-
-    private static @Nullable Object[] row(@Nullable Object... values) {
-        return values;
     }
 }

@@ -1,5 +1,6 @@
 package io.nextval.server.query.view;
 
+import static io.nextval.server.query.view.CatalogRows.row;
 import io.nextval.server.instruments.ClientActivity;
 import io.nextval.server.instruments.Events.Event;
 import io.nextval.server.query.run.Actor;
@@ -164,9 +165,5 @@ final class StatusRows {
 
     private static @Nullable Long known(long value) {
         return value < 0 ? null : (Long) value;
-    }
-
-    private static @Nullable Object[] row(@Nullable Object... values) {
-        return values;
     }
 }

@@ -1,5 +1,6 @@
 package io.nextval.server.query.view;
 
+import static io.nextval.server.query.view.CatalogRows.row;
 import io.nextval.server.command.value.Privileges;
 import io.nextval.server.query.run.Actor;
 import io.nextval.server.query.run.QueryData;
@@ -159,9 +160,5 @@ final class UserRows {
                         rows.add(row(type, schema, name, grantee, privilege));
                     }
                 });
-    }
-
-    private static @Nullable Object[] row(@Nullable Object... values) {
-        return values;
     }
 }
