@@ -1,6 +1,7 @@
 package io.nextval.hibernate;
 
 import io.nextval.jdbc.queries.Jdbc;
+
 import org.hibernate.dialect.temptable.TemporaryTable;
 import org.hibernate.engine.jdbc.connections.spi.JdbcConnectionAccess;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
@@ -9,8 +10,6 @@ import org.hibernate.query.spi.DomainQueryExecutionContext;
 import org.hibernate.query.sqm.internal.DomainParameterXref;
 import org.hibernate.query.sqm.mutation.internal.temptable.PersistentTableInsertStrategy;
 import org.hibernate.query.sqm.tree.insert.SqmInsertStatement;
-
-import java.sql.Statement;
 
 /**
  * Inserts by a temporary table of PostgreSQL in Hibernate 6.6, which by itself would make a lasting
@@ -50,9 +49,7 @@ final class TemporaryTableInsert extends PersistentTableInsertStrategy {
             create = TEMPORARY + create.substring(LASTING.length());
         }
         String sql = create;
-        context.getSession()
-                .doWork(
-                        connection -> Jdbc.execute(connection, sql));
+        context.getSession().doWork(connection -> Jdbc.execute(connection, sql));
         return super.executeInsert(statement, parameters, context);
     }
 }

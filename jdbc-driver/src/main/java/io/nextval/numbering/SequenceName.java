@@ -1,17 +1,15 @@
 package io.nextval.numbering;
 
-import io.nextval.jdbc.queries.Jdbc;
 import static java.util.Objects.requireNonNullElse;
 
+import io.nextval.jdbc.queries.Jdbc;
 import io.nextval.rules.SearchPath;
 import io.nextval.rules.SqlQuotes;
 
 import org.jspecify.annotations.Nullable;
 
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.List;
 import java.util.Locale;
 
@@ -83,7 +81,7 @@ public record SequenceName(String schema, String name) {
             return List.of(schema);
         }
         String path = Jdbc.one(connection, "SHOW search_path", row -> row.getString(1));
-return requireNonNullElse(SearchPath.of(path), List.of(connection.getSchema()));
+        return requireNonNullElse(SearchPath.of(path), List.of(connection.getSchema()));
     }
 
     public String schemaSql() {

@@ -23,7 +23,7 @@ public final class Sha256 {
     }
 
     /** Returns a new digest, for bytes or for a stream. */
-public static MessageDigest newDigest() {
+    public static MessageDigest newDigest() {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {

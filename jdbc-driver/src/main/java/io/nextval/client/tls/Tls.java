@@ -1,6 +1,7 @@
 package io.nextval.client.tls;
 
 import io.nextval.rules.Sha256;
+
 import org.jspecify.annotations.Nullable;
 
 import java.io.EOFException;
@@ -9,8 +10,6 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.Security;
 import java.security.cert.X509Certificate;
 import java.util.HexFormat;
@@ -114,7 +113,7 @@ public final class Tls {
             return null;
         }
         byte[] key = server.getPublicKey().getEncoded();
-return HexFormat.of().formatHex(Sha256.newDigest().digest(key));
+        return HexFormat.of().formatHex(Sha256.newDigest().digest(key));
     }
 
     /** Returns the certificate that the server presented, or null. */

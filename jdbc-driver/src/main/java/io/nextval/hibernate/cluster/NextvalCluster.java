@@ -1,6 +1,5 @@
 package io.nextval.hibernate.cluster;
 
-import io.nextval.jdbc.queries.Jdbc;
 import static io.nextval.client.LogText.oneLine;
 
 import static java.util.Objects.requireNonNull;
@@ -16,6 +15,7 @@ import io.nextval.hibernate.mapping.Definition;
 import io.nextval.hibernate.mapping.MappedAttribute;
 import io.nextval.hibernate.mapping.SeriesOptions;
 import io.nextval.jdbc.NextvalDriver;
+import io.nextval.jdbc.queries.Jdbc;
 import io.nextval.numbering.Log;
 import io.nextval.numbering.SequenceName;
 import io.nextval.numbering.ledger.AccountCalls;
@@ -351,7 +351,8 @@ public final class NextvalCluster {
     }
 
     void execute(String sql) throws SQLException {
-        try (Connection connection = open()) { Jdbc.execute(connection, sql);
+        try (Connection connection = open()) {
+            Jdbc.execute(connection, sql);
         }
     }
 
@@ -390,12 +391,17 @@ public final class NextvalCluster {
 
     private static @Nullable Long step(Connection connection, SequenceName sequence)
             throws SQLException {
-return Jdbc.first(connection, "SELECT increment FROM information_schema.sequences WHERE sequence_schema = ? AND sequence_name = ?", row -> row.getLong(1), sequence.schema().isEmpty() ? connection.getSchema() : sequence.schema(), sequence.name());
+        return Jdbc.first(
+                connection,
+                "SELECT increment FROM information_schema.sequences WHERE sequence_schema = ? AND sequence_name = ?",
+                row -> row.getLong(1),
+                sequence.schema().isEmpty() ? connection.getSchema() : sequence.schema(),
+                sequence.name());
     }
 
     private static boolean schemaExists(Connection connection, String schema) throws SQLException {
-String sql = "SELECT schema_name FROM information_schema.schemata WHERE schema_name = ?";
-return Jdbc.hasRow(connection, sql, schema);
+        String sql = "SELECT schema_name FROM information_schema.schemata WHERE schema_name = ?";
+        return Jdbc.hasRow(connection, sql, schema);
     }
 
     public Connection open() throws SQLException {

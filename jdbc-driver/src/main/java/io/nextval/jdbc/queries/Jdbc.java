@@ -36,7 +36,9 @@ public final class Jdbc {
     }
 
     /** Gives the reader the whole result, positioned before its first row. */
-    public static <T> T query(Connection connection, String sql, Reader<T> reader, @Nullable Object... values) throws SQLException {
+    public static <T> T query(
+            Connection connection, String sql, Reader<T> reader, @Nullable Object... values)
+            throws SQLException {
         if (values.length == 0) {
             try (Statement query = connection.createStatement();
                     ResultSet result = query.executeQuery(sql)) {
@@ -51,28 +53,55 @@ public final class Jdbc {
         }
     }
 
-    public static boolean hasRow(Connection connection, String sql, @Nullable Object... values) throws SQLException {
+    public static boolean hasRow(Connection connection, String sql, @Nullable Object... values)
+            throws SQLException {
         return query(connection, sql, ResultSet::next, values);
     }
 
     /** Reads the first row of a query that always has one. */
-    public static <T> T one(Connection connection, String sql, Reader<T> reader, @Nullable Object... values) throws SQLException {
-        return query(connection, sql, row -> { row.next(); return reader.read(row); }, values);
+    public static <T> T one(
+            Connection connection, String sql, Reader<T> reader, @Nullable Object... values)
+            throws SQLException {
+        return query(
+                connection,
+                sql,
+                row -> {
+                    row.next();
+                    return reader.read(row);
+                },
+                values);
     }
 
     /** Reads the first row; null if there is none. */
-    public static <T> @Nullable T first(Connection connection, String sql, Reader<T> reader, @Nullable Object... values) throws SQLException {
-        return query(connection, sql, row -> Optional.ofNullable(row.next() ? reader.read(row) : null), values).orElse(null);
+    public static <T> @Nullable T first(
+            Connection connection, String sql, Reader<T> reader, @Nullable Object... values)
+            throws SQLException {
+        return query(
+                        connection,
+                        sql,
+                        row -> Optional.ofNullable(row.next() ? reader.read(row) : null),
+                        values)
+                .orElse(null);
     }
 
-    public static <T> List<T> list(Connection connection, String sql, Reader<T> reader, @Nullable Object... values) throws SQLException {
+    public static <T> List<T> list(
+            Connection connection, String sql, Reader<T> reader, @Nullable Object... values)
+            throws SQLException {
         List<T> rows = new ArrayList<>();
         forEach(connection, sql, row -> rows.add(reader.read(row)), values);
         return rows;
     }
 
-    public static void forEach(Connection connection, String sql, Visitor visitor, @Nullable Object... values) throws SQLException {
-        Reader<Boolean> all = rows -> { while (rows.next()) { visitor.visit(rows); } return true; };
+    public static void forEach(
+            Connection connection, String sql, Visitor visitor, @Nullable Object... values)
+            throws SQLException {
+        Reader<Boolean> all =
+                rows -> {
+                    while (rows.next()) {
+                        visitor.visit(rows);
+                    }
+                    return true;
+                };
         boolean unused = query(connection, sql, all, values);
     }
 

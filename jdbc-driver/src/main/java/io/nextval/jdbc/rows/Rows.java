@@ -10,9 +10,13 @@ public sealed interface Rows
     long count();
 
     /** Whether {@link #number} serves the column. */
-    default boolean isNumber(int column) { return false; }
+    default boolean isNumber(int column) {
+        return false;
+    }
 
-    default long number(long row, int column) { throw new IllegalStateException(); }
+    default long number(long row, int column) {
+        throw new IllegalStateException();
+    }
 
     @Nullable Object object(long row, int column) throws SQLException;
 }

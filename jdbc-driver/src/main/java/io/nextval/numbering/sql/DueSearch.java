@@ -9,7 +9,6 @@ import io.nextval.numbering.sql.database.Database;
 import org.jspecify.annotations.Nullable;
 
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;

@@ -1,8 +1,8 @@
 package io.nextval.numbering.sql;
 
-import io.nextval.jdbc.queries.Jdbc;
 import static java.util.Objects.requireNonNull;
 
+import io.nextval.jdbc.queries.Jdbc;
 import io.nextval.numbering.Batches;
 import io.nextval.numbering.Document;
 import io.nextval.numbering.DocumentTable;
@@ -15,8 +15,6 @@ import io.nextval.numbering.sql.database.Database;
 import org.jspecify.annotations.Nullable;
 
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -111,7 +109,11 @@ final class KeyLookups {
     }
 
     private static void select(
-            Connection connection, String start, KeyType type, List<UUID> keys, Jdbc.Visitor visitor)
+            Connection connection,
+            String start,
+            KeyType type,
+            List<UUID> keys,
+            Jdbc.Visitor visitor)
             throws SQLException {
         List<UUID> distinct = keys.stream().distinct().toList();
         for (int from = 0; from < distinct.size(); from += KEYS_MAX) {

@@ -7,9 +7,7 @@ import io.nextval.numbering.sql.database.Database;
 import org.jspecify.annotations.Nullable;
 
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 
 /**
  * Tells a table's triggers that the numbering stores a number, so that a guard can refuse all other
@@ -126,6 +124,6 @@ public final class NumberingMarker {
     }
 
     private static boolean hasSqliteTable(Connection connection) throws SQLException {
-return Jdbc.hasRow(connection, "SELECT 1 FROM pragma_table_info('nextval_correction')");
+        return Jdbc.hasRow(connection, "SELECT 1 FROM pragma_table_info('nextval_correction')");
     }
 }

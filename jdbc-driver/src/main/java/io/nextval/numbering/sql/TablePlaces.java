@@ -1,7 +1,6 @@
 package io.nextval.numbering.sql;
 
 import io.nextval.jdbc.queries.Jdbc;
-import java.util.Arrays;
 import io.nextval.numbering.sql.columns.TableDescription;
 import io.nextval.numbering.sql.columns.TableName;
 import io.nextval.numbering.sql.database.Database;
@@ -13,6 +12,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
 

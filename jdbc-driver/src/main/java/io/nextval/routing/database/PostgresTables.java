@@ -12,8 +12,6 @@ import io.nextval.routing.url.ListedNames;
 import org.jspecify.annotations.Nullable;
 
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 
 /** Looks up tables and their sequences in PostgreSQL's catalog. */
@@ -35,16 +33,24 @@ public final class PostgresTables implements Tables {
      */
     @Override
     public @Nullable String sequenceOf(String table, String column) throws SQLException {
-String sql = "SELECT pg_catalog.pg_get_serial_sequence(?, ?)";
-String sequence = Jdbc.first(database, sql, row -> row.getString(1), table, column);
-boolean global = sequence != null && NameResolver.of(sequence, Vendor.POSTGRESQL, Vendor.POSTGRESQL, listed).sequence() != null;
-String usual = global ? null : usual(table, column);
-return usual == null ? sequence : usual;
+        String sql = "SELECT pg_catalog.pg_get_serial_sequence(?, ?)";
+        String sequence = Jdbc.first(database, sql, row -> row.getString(1), table, column);
+        boolean global =
+                sequence != null
+                        && NameResolver.of(sequence, Vendor.POSTGRESQL, Vendor.POSTGRESQL, listed)
+                                        .sequence()
+                                != null;
+        String usual = global ? null : usual(table, column);
+        return usual == null ? sequence : usual;
     }
 
     @Override
     public boolean isTable(String name) throws SQLException {
-return Jdbc.hasRow(database, "SELECT 1 FROM pg_catalog.pg_class" + " WHERE oid = pg_catalog.to_regclass(?) AND relkind <> 'S'", name);
+        return Jdbc.hasRow(
+                database,
+                "SELECT 1 FROM pg_catalog.pg_class"
+                        + " WHERE oid = pg_catalog.to_regclass(?) AND relkind <> 'S'",
+                name);
     }
 
     private @Nullable String usual(String table, String column) {

@@ -6,8 +6,6 @@ import io.nextval.routing.text.Vendor;
 import io.nextval.routing.url.RoutingErrors;
 
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Collections;
 import java.util.List;
@@ -60,6 +58,8 @@ public final class RowFunctions {
                         + String.join(", ", Collections.nCopies(names.size(), "?"))
                         + ')';
         String function = Jdbc.first(database, sql, row -> row.getString(1), names.toArray());
-if (function != null) { throw RoutingErrors.repeated(text.firstSequence(), function); }
+        if (function != null) {
+            throw RoutingErrors.repeated(text.firstSequence(), function);
+        }
     }
 }

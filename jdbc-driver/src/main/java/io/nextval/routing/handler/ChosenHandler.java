@@ -208,7 +208,7 @@ final class ChosenHandler extends StatementHandler {
      * their absence for a fact, and gets the cluster's error.
      */
     private static boolean isReadByHibernate() {
-return UsageWarnings.isCalledFrom("org.hibernate.tool.schema.extract.");
+        return UsageWarnings.isCalledFrom("org.hibernate.tool.schema.extract.");
     }
 
     /** Returns whether the SQLSTATE means that the cluster does not support the query. */

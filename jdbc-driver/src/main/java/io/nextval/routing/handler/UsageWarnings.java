@@ -75,5 +75,8 @@ final class UsageWarnings {
     }
 
     /** Whether a class whose name has this prefix is among the callers. */
-static boolean isCalledFrom(String prefix) { return StackWalker.getInstance().walk(frames -> frames.anyMatch(frame -> frame.getClassName().startsWith(prefix))); }
+    static boolean isCalledFrom(String prefix) {
+        return StackWalker.getInstance()
+                .walk(frames -> frames.anyMatch(frame -> frame.getClassName().startsWith(prefix)));
+    }
 }

@@ -6,7 +6,6 @@ import io.nextval.server.cli.connect.Target;
 import io.nextval.server.cli.options.ColumnOptions;
 import io.nextval.server.cli.options.ConnectionOptions;
 import io.nextval.server.cli.options.DatabaseLoginOptions;
-import io.nextval.server.cli.options.DatabaseOptions;
 import io.nextval.server.cli.options.PasswordOptions;
 import io.nextval.server.cli.options.TableOptions;
 import io.nextval.server.cli.tables.InvoiceTable;
@@ -223,10 +222,10 @@ final class AttachCommand implements Callable<Integer> {
 
     private void checkOptions() throws IOException {
         if (timeout < 1 || timeout > SECONDS_MAX) {
-            throw DatabaseOptions.usage(
+            throw StartupException.usage(
                     "bad value " + timeout + " for --timeout; allowed: 1 to 86400 seconds");
         } else if (!tableFiles.isEmpty() && !applies) {
-            throw DatabaseOptions.usage(
+            throw StartupException.usage(
                     "--write-table-file requires --apply, because the file names the key column");
         }
         columns.check(tables);
@@ -235,7 +234,7 @@ final class AttachCommand implements Callable<Integer> {
             try {
                 TableSettings unused = Files.exists(file) ? TableFile.read(file) : null;
             } catch (StartupException e) {
-                throw DatabaseOptions.usage(
+                throw StartupException.usage(
                         "--write-table-file would replace "
                                 + file
                                 + ", which is no table file; name another file");
@@ -246,7 +245,7 @@ final class AttachCommand implements Callable<Integer> {
             if (Files.isRegularFile(file)
                     && Files.size(file) > 0
                     && !Attachment.isMigration(file)) {
-                throw DatabaseOptions.usage(
+                throw StartupException.usage(
                         "--migration-file would replace "
                                 + file
                                 + ", which this command has not written; name another file");
@@ -260,7 +259,7 @@ final class AttachCommand implements Callable<Integer> {
                 || Files.isDirectory(file)
                 || !Files.isDirectory(directory)
                 || !Files.isWritable(Files.exists(file) ? file : directory)) {
-            throw DatabaseOptions.usage(
+            throw StartupException.usage(
                     "cannot write "
                             + file
                             + "; give "
@@ -285,7 +284,7 @@ final class AttachCommand implements Callable<Integer> {
                             return usual.at(url, user, own);
                         });
         if (described.isEmpty()) {
-            throw DatabaseOptions.usage(
+            throw StartupException.usage(
                     "describe one table or more, with --table-file FILE or --table SEQUENCE=TABLE; see docs/reference/attach.md");
         }
         Set<List<String>> places = new HashSet<>();
@@ -293,7 +292,7 @@ final class AttachCommand implements Callable<Integer> {
         for (int i = 0; i < described.size(); i++) {
             InvoiceTable table = described.get(i);
             if (!table.sequence().equals(described.get(0).sequence())) {
-                throw DatabaseOptions.usage(
+                throw StartupException.usage(
                         "%s has another sequence than %s; attach the tables of each sequence with a command of their own"
                                 .formatted(table, described.get(0)));
             } else if (!places.add(
@@ -301,7 +300,7 @@ final class AttachCommand implements Callable<Integer> {
                             table.database().url(),
                             String.valueOf(table.database().user()),
                             table.name()))) {
-                throw DatabaseOptions.usage(
+                throw StartupException.usage(
                         table
                                 + " is described twice; write one description, and join the conditions with OR");
             }
@@ -317,7 +316,7 @@ final class AttachCommand implements Callable<Integer> {
 
     private static @Nullable Path fileOf(int table, int tables, List<Path> files, String option) {
         if (!files.isEmpty() && (files.size() != tables || Set.copyOf(files).size() != tables)) {
-            throw DatabaseOptions.usage(
+            throw StartupException.usage(
                     "give "
                             + option
                             + " once for each table, with different files, in the order of the tables");

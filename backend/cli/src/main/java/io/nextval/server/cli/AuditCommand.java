@@ -1,8 +1,8 @@
 package io.nextval.server.cli;
 
-import io.nextval.jdbc.queries.Jdbc;
 import static java.util.Objects.requireNonNull;
 
+import io.nextval.jdbc.queries.Jdbc;
 import io.nextval.server.auditreport.AuditReport;
 import io.nextval.server.auditreport.ReportFormat;
 import io.nextval.server.auditreport.ReportScope;
@@ -14,7 +14,6 @@ import io.nextval.server.cli.documents.source.DocumentSources;
 import io.nextval.server.cli.files.PrivateFile;
 import io.nextval.server.cli.options.CommonOptionsFirst;
 import io.nextval.server.cli.options.ConnectionOptions;
-import io.nextval.server.cli.options.DatabaseOptions;
 import io.nextval.server.cli.options.DocumentOptions;
 import io.nextval.server.cli.options.PasswordOptions;
 import io.nextval.server.cli.terminal.Streams;
@@ -37,8 +36,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -187,12 +184,12 @@ final class AuditCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         String problem = output == null ? "" : PrivateFile.problem(output);
         if (!problem.isEmpty()) {
-            throw DatabaseOptions.usage("cannot write to " + output + ": " + problem);
+            throw StartupException.usage("cannot write to " + output + ": " + problem);
         } else if (openMinutes < 0) {
-            throw DatabaseOptions.usage(
+            throw StartupException.usage(
                     "bad value '" + openMinutes + "' for --open-minutes; allowed: 0 or more");
         } else if (waitingSeconds < 0) {
-            throw DatabaseOptions.usage(
+            throw StartupException.usage(
                     "bad value '" + waitingSeconds + "' for --waiting-seconds; allowed: 0 or more");
         }
         try (Connection cluster =
@@ -206,13 +203,13 @@ final class AuditCommand implements Callable<Integer> {
             checkOutput(given.sources());
             SequenceDefinition definition = definition(cluster, name);
             if ((forgets || purgedUpTo != null) && !given.areEventsOf(definition)) {
-                throw DatabaseOptions.usage(
+                throw StartupException.usage(
                         "--forget and --purged-up-to need the tables of an event log, with event-log = true, and an ascending sequence without periods");
             } else if (forgets && purgedUpTo == null) {
-                throw DatabaseOptions.usage(
+                throw StartupException.usage(
                         "--forget needs --purged-up-to N, because lost events before the remaining ones look like purged ones");
             } else if (forgets && (from != null || to != null)) {
-                throw DatabaseOptions.usage(
+                throw StartupException.usage(
                         "--forget needs an audit of the whole log; omit --from and --to");
             } else if (!series.isEmpty() && definition.numbering().series()) {
                 requireSeries(cluster, name);
@@ -270,7 +267,7 @@ final class AuditCommand implements Callable<Integer> {
             return;
         } else if (format == null
                 && output.toString().matches("(?i).*\\.(xlsx?|ods|pdf|docx?|json)")) {
-            throw DatabaseOptions.usage(
+            throw StartupException.usage(
                     "cannot write that kind of file; use .csv for a spreadsheet, or .html for printing");
         }
         for (DocumentSource source : sources) {
@@ -278,7 +275,7 @@ final class AuditCommand implements Callable<Integer> {
                     && Files.exists(output)
                     && Files.exists(file.path())
                     && Files.isSameFile(output, file.path())) {
-                throw DatabaseOptions.usage(
+                throw StartupException.usage(
                         "--output would overwrite the documents in "
                                 + source.name()
                                 + "; choose another file");
@@ -288,23 +285,25 @@ final class AuditCommand implements Callable<Integer> {
 
     /** A mistyped series would give a clean report. */
     private void requireSeries(Connection cluster, QualifiedName name) throws SQLException {
-        String sql = "SELECT 1 FROM nextval.series WHERE sequence_schema = ? AND sequence_name = ? AND series = ? LIMIT 1";
-if (!Jdbc.hasRow(cluster, sql, requireNonNull(name.schema()), name.name(), series)) {
-                    throw DatabaseOptions.usage(
-                            "sequence "
-                                    + name.toSql()
-                                    + " has no series "
-                                    + LogText.quoted(series)
-                                    + "; series are compared exactly, and a report without --series lists them"); }
+        String sql =
+                "SELECT 1 FROM nextval.series WHERE sequence_schema = ? AND sequence_name = ? AND series = ? LIMIT 1";
+        if (!Jdbc.hasRow(cluster, sql, requireNonNull(name.schema()), name.name(), series)) {
+            throw StartupException.usage(
+                    "sequence "
+                            + name.toSql()
+                            + " has no series "
+                            + LogText.quoted(series)
+                            + "; series are compared exactly, and a report without --series lists them");
+        }
     }
 
     private static SequenceDefinition definition(Connection cluster, QualifiedName name)
             throws SQLException {
         SequenceDefinition definition = Definitions.of(cluster, name);
         if (definition == null) {
-            throw DatabaseOptions.usage("there is no sequence " + name.toSql());
+            throw StartupException.usage("there is no sequence " + name.toSql());
         } else if (!definition.accounts()) {
-            throw DatabaseOptions.usage(
+            throw StartupException.usage(
                     "sequence "
                             + name.toSql()
                             + " keeps no accounts, so there is nothing to report; ALTER SEQUENCE "
@@ -313,10 +312,11 @@ if (!Jdbc.hasRow(cluster, sql, requireNonNull(name.schema()), name.name(), serie
         }
         // Without the privilege, the views are empty, which would look like a clean report.
         String sql = "SELECT has_sequence_privilege(?, 'USAGE, SELECT')";
-if (!Jdbc.query(cluster, sql, row -> row.next() && row.getBoolean(1), name.toSql())) {
-                    throw new StartupException(
-                            StartupException.EXIT_FAILURE,
-                            "the audit requires USAGE or SELECT on sequence " + name.toSql()); }
+        if (!Jdbc.query(cluster, sql, row -> row.next() && row.getBoolean(1), name.toSql())) {
+            throw new StartupException(
+                    StartupException.EXIT_FAILURE,
+                    "the audit requires USAGE or SELECT on sequence " + name.toSql());
+        }
         return definition;
     }
 
@@ -324,15 +324,15 @@ if (!Jdbc.query(cluster, sql, row -> row.next() && row.getBoolean(1), name.toSql
         int first = day(from, "--from");
         int last = day(to, "--to");
         if (last != Days.NONE && last < first) {
-            throw DatabaseOptions.usage("--to is before --from");
+            throw StartupException.usage("--to is before --from");
         } else if (!series.isEmpty() && !numbering.series()) {
-            throw DatabaseOptions.usage("the sequence has no series; omit --series");
+            throw StartupException.usage("the sequence has no series; omit --series");
         }
         String id = zone != null ? zone : numbering.zone().isEmpty() ? "UTC" : numbering.zone();
         try {
             return new ReportScope(name, numbering, series, first, last, ZoneId.of(id), all);
         } catch (DateTimeException e) {
-            throw DatabaseOptions.usage(
+            throw StartupException.usage(
                     "unknown time zone '"
                             + id
                             + "'; give --time-zone a name such as Europe/Berlin");
@@ -343,7 +343,7 @@ if (!Jdbc.query(cluster, sql, row -> row.next() && row.getBoolean(1), name.toSql
         try {
             return text == null ? Days.NONE : Days.parse(text, option, 0);
         } catch (SqlException e) {
-            throw DatabaseOptions.usage(e.getMessage() + "; write it as 2026-03-31");
+            throw StartupException.usage(e.getMessage() + "; write it as 2026-03-31");
         }
     }
 

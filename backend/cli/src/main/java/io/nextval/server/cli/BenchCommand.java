@@ -217,16 +217,13 @@ final class BenchCommand implements Callable<Integer> {
         }
         checkRange("--rows", 1, rows, 1_000_000);
         if (keys && rows != 1) {
-            throw new StartupException(
-                    StartupException.EXIT_USAGE,
-                    "--keys draws one value per call; omit --rows or --keys");
+            throw StartupException.usage("--keys draws one value per call; omit --rows or --keys");
         }
     }
 
     private static void checkRange(String option, int min, int value, int max) {
         if (value < min || value > max) {
-            throw new StartupException(
-                    StartupException.EXIT_USAGE,
+            throw StartupException.usage(
                     "bad value '" + value + "' for " + option + "; allowed: " + min + " to " + max);
         }
     }

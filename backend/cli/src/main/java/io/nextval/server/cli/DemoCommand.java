@@ -92,8 +92,7 @@ final class DemoCommand implements Callable<Integer> {
 
     static void checkNodes(int nodes) {
         if (nodes < 1 || nodes > ClusterLayout.NODES_MAX) {
-            throw new StartupException(
-                    StartupException.EXIT_USAGE,
+            throw StartupException.usage(
                     "bad value '"
                             + nodes
                             + "' for --nodes; allowed: 1 to "

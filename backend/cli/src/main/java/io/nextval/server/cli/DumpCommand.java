@@ -78,12 +78,13 @@ final class DumpCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         if (margin < 0) {
-            throw usage("bad value '" + margin + "' for --margin; allowed: 0 or more");
+            throw StartupException.usage(
+                    "bad value '" + margin + "' for --margin; allowed: 0 or more");
         }
         Path file = output;
         String problem = file == null ? "" : PrivateFile.problem(file);
         if (!problem.isEmpty()) {
-            throw usage("cannot write to " + file + ": " + problem);
+            throw StartupException.usage("cannot write to " + file + ": " + problem);
         }
         String password = passwords.get("Password: ", streams, environment);
         try (Connection cluster = connection.connect(password, environment)) {
@@ -182,9 +183,5 @@ final class DumpCommand implements Callable<Integer> {
             case SqlState.NO_ANSWER -> "a quorum of nodes must be reachable: " + e.getMessage();
             default -> e.getMessage() + " (" + state + ")";
         };
-    }
-
-    private static StartupException usage(String message) {
-        return new StartupException(StartupException.EXIT_USAGE, message);
     }
 }

@@ -285,8 +285,7 @@ final class ImportCommand implements Callable<Integer> {
         refusePrivileges();
         List<Path> files = from.stream().map(ImportFile::path).filter(Objects::nonNull).toList();
         if (Set.copyOf(from).size() < from.size()) {
-            throw new StartupException(
-                    StartupException.EXIT_USAGE, "--from names a source twice; name each one once");
+            throw StartupException.usage("--from names a source twice; name each one once");
         } else if (files.isEmpty()) {
             refuseFileOptions();
         } else if (files.size() == from.size()) {
@@ -339,8 +338,7 @@ final class ImportCommand implements Callable<Integer> {
                 || askFromPassword
                 || fromPasswordFile != null
                 || !driverJars.isEmpty()) {
-            throw new StartupException(
-                    StartupException.EXIT_USAGE,
+            throw StartupException.usage(
                     "--from-user, --from-password, --from-password-file and"
                             + " --driver-jar apply only to a database, but --from names the file "
                             + file);
@@ -452,8 +450,7 @@ final class ImportCommand implements Callable<Integer> {
 
     private void refuseFileOptions() {
         if (dialect != null || encoding != null) {
-            throw new StartupException(
-                    StartupException.EXIT_USAGE,
+            throw StartupException.usage(
                     "--dialect and --encoding apply only to a file, but --from is a URL");
         }
     }
@@ -487,8 +484,7 @@ final class ImportCommand implements Callable<Integer> {
 
     private void refusePrivileges() {
         if (withPrivileges) {
-            throw new StartupException(
-                    StartupException.EXIT_USAGE,
+            throw StartupException.usage(
                     "--with-privileges applies only to a file that nextval dump has written");
         }
     }
@@ -549,8 +545,7 @@ final class ImportCommand implements Callable<Integer> {
     }
 
     private static StartupException bad(String option, Object value, String allowed) {
-        return new StartupException(
-                StartupException.EXIT_USAGE,
+        return StartupException.usage(
                 "bad value '" + value + "' for " + option + "; allowed: " + allowed);
     }
 

@@ -68,8 +68,7 @@ public final class Logging {
         if (LoggerFactory.getILoggerFactory() instanceof LoggerContext log) {
             for (Status status : log.getStatusManager().getCopyOfStatusList()) {
                 if (status.getLevel() == Status.ERROR) {
-                    throw new StartupException(
-                            StartupException.EXIT_USAGE,
+                    throw StartupException.usage(
                             "cannot apply the logging configuration "
                                     + System.getProperty(LaunchSettings.LOG_FILE_PROPERTY)
                                     + ": "

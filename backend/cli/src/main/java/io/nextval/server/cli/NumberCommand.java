@@ -11,7 +11,6 @@ import io.nextval.server.cli.number.Span;
 import io.nextval.server.cli.options.ColumnOptions;
 import io.nextval.server.cli.options.ConnectionOptions;
 import io.nextval.server.cli.options.DatabaseLoginOptions;
-import io.nextval.server.cli.options.DatabaseOptions;
 import io.nextval.server.cli.options.PasswordOptions;
 import io.nextval.server.cli.options.TableOptions;
 import io.nextval.server.cli.service.Shutdown;
@@ -154,7 +153,7 @@ final class NumberCommand implements Callable<Integer> {
         Target target =
                 connection.target(passwords.get("Password: ", streams, environment), environment);
         if (!UrlConnector.isOfCluster(target.url())) {
-            throw DatabaseOptions.usage("the cluster's URL must be " + UrlConnector.FORMS);
+            throw StartupException.usage("the cluster's URL must be " + UrlConnector.FORMS);
         }
         List<InvoiceTable> described = describedTables(target.schema());
         try (Resources resources =
@@ -186,21 +185,21 @@ final class NumberCommand implements Callable<Integer> {
                         .filter(on -> on)
                         .count();
         if (voidsLost && (modes > 1 || once || timeout != null)) {
-            throw DatabaseOptions.usage(
+            throw StartupException.usage(
                     "--void-lost cannot be combined with --once, --held, --release or --timeout");
         } else if (!voidsLost && !lost.isEmpty()) {
-            throw DatabaseOptions.usage("--lost applies only to --void-lost; leave it out");
+            throw StartupException.usage("--lost applies only to --void-lost; leave it out");
         } else if (modes > 1) {
-            throw DatabaseOptions.usage(
+            throw StartupException.usage(
                     "--held and --release cannot be combined with each other, --once or --dry-run");
         } else if (released.isEmpty() != (decision == null)) {
-            throw DatabaseOptions.usage(
+            throw StartupException.usage(
                     "--release and --as belong together; write --release ID --as same, or --release ID --as new");
         } else if (modes == 1 && (interval != null || http != null)) {
-            throw DatabaseOptions.usage(
+            throw StartupException.usage(
                     "--interval and --http apply only to a command that runs until it is stopped; leave them out");
         } else if (modes == 0 && timeout != null) {
-            throw DatabaseOptions.usage(
+            throw StartupException.usage(
                     "--timeout applies only to --once, --dry-run, --held and --release; leave it out");
         }
         return modes == 1;
@@ -211,10 +210,10 @@ final class NumberCommand implements Callable<Integer> {
         List<InvoiceTable> described =
                 columns.tables(tables, schema, login.login(streams, environment));
         if (described.isEmpty()) {
-            throw DatabaseOptions.usage(
+            throw StartupException.usage(
                     "describe a table, with --table-file FILE or --table SEQUENCE=TABLE; see docs/develop/gap-free.md");
         } else if (!released.isEmpty() && described.size() > 1) {
-            throw DatabaseOptions.usage("--release applies to one table; describe only that one");
+            throw StartupException.usage("--release applies to one table; describe only that one");
         }
         return described;
     }
@@ -246,7 +245,7 @@ final class NumberCommand implements Callable<Integer> {
 
     static Duration seconds(double value, String option) {
         if (!(value >= SECONDS_MIN && value <= SECONDS_MAX)) {
-            throw DatabaseOptions.usage(
+            throw StartupException.usage(
                     "bad value " + value + " for " + option + "; allowed: 0.01 to 86400 seconds");
         }
         return Duration.ofMillis(Math.round(value * 1_000));
@@ -255,7 +254,7 @@ final class NumberCommand implements Callable<Integer> {
     private static Span span(String text) {
         Span span = Span.parse(text);
         if (span == null) {
-            throw DatabaseOptions.usage(
+            throw StartupException.usage(
                     "bad value "
                             + text
                             + " for --lost; write the first and the last number, as in 1200-1457");
@@ -267,7 +266,7 @@ final class NumberCommand implements Callable<Integer> {
         try {
             return HostPort.parse(text);
         } catch (IllegalArgumentException e) {
-            throw DatabaseOptions.usage("bad value for --http: " + e.getMessage());
+            throw StartupException.usage("bad value for --http: " + e.getMessage());
         }
     }
 }

@@ -4,7 +4,6 @@ import io.nextval.server.cli.connect.Target;
 import io.nextval.server.cli.ids.IdSection;
 import io.nextval.server.cli.options.ConnectionOptions;
 import io.nextval.server.cli.options.DatabaseLoginOptions;
-import io.nextval.server.cli.options.DatabaseOptions;
 import io.nextval.server.cli.options.IdFileOption;
 import io.nextval.server.cli.options.PasswordOptions;
 import io.nextval.server.cli.ranges.RangeService;
@@ -112,13 +111,13 @@ final class RangesCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, SQLException {
         if (!idFiles.isGiven()) {
-            throw DatabaseOptions.usage(
+            throw StartupException.usage(
                     "list the databases with --id-file FILE; see docs/develop/ranges.md");
         } else if (watches && (!applies || !reserves.isEmpty())) {
-            throw DatabaseOptions.usage(
+            throw StartupException.usage(
                     "--watch requires --apply, and cannot be combined with --reserve");
         } else if (!watches && (interval != null || http != null)) {
-            throw DatabaseOptions.usage("--interval and --http apply only to --watch");
+            throw StartupException.usage("--interval and --http apply only to --watch");
         }
         Target target =
                 connection.target(passwords.get("Password: ", streams, environment), environment);
@@ -128,7 +127,11 @@ final class RangesCommand implements Callable<Integer> {
     private int watch(Target target) {
         Shutdown shutdown = new Shutdown();
         List.of("TERM", "INT").forEach(name -> Signals.register(name, shutdown::begin));
-        new RangeService(this::sections, () -> ConnectionOptions.connect(target), delayMax(), shutdown)
+        new RangeService(
+                        this::sections,
+                        () -> ConnectionOptions.connect(target),
+                        delayMax(),
+                        shutdown)
                 .run(
                         interval == null ? INTERVAL : NumberCommand.seconds(interval, "--interval"),
                         http == null ? null : NumberCommand.address(http));
@@ -157,7 +160,7 @@ final class RangesCommand implements Callable<Integer> {
 
     private @Nullable Duration delayMax() {
         if (maxDelay != null && !(maxDelay >= DELAY_SECONDS_MIN && maxDelay <= DELAY_SECONDS_MAX)) {
-            throw DatabaseOptions.usage(
+            throw StartupException.usage(
                     "bad value " + maxDelay + " for --max-delay; allowed: 0.01 to 30 seconds");
         }
         return maxDelay == null ? null : NumberCommand.seconds(maxDelay, "--max-delay");
@@ -181,7 +184,7 @@ final class RangesCommand implements Callable<Integer> {
             Matcher parts = REQUEST.matcher(reserve);
             long ids = parts.matches() ? Long.parseLong(parts.group(2)) : 0;
             if (ids < 1 || ids > Sizes.REQUEST_MAX) {
-                throw DatabaseOptions.usage(
+                throw StartupException.usage(
                         "bad value %s for --reserve; write SEQUENCE=IDS, with 1 to %s ids"
                                 .formatted(reserve, Sizes.REQUEST_MAX));
             }
@@ -189,7 +192,7 @@ final class RangesCommand implements Callable<Integer> {
                     TableSettings.sequence(
                             parts.group(1),
                             "public",
-                            remedy -> DatabaseOptions.usage("bad value for --reserve: " + remedy));
+                            remedy -> StartupException.usage("bad value for --reserve: " + remedy));
             requests.merge(name, ids, Math::max);
         }
         return requests;

@@ -14,7 +14,6 @@ import io.nextval.server.cli.ids.IdRepair;
 import io.nextval.server.cli.options.AcceptOption;
 import io.nextval.server.cli.options.CommonOptionsFirst;
 import io.nextval.server.cli.options.ConnectionOptions;
-import io.nextval.server.cli.options.DatabaseOptions;
 import io.nextval.server.cli.options.DocumentOptions;
 import io.nextval.server.cli.options.IdFileOption;
 import io.nextval.server.cli.options.PasswordOptions;
@@ -98,7 +97,7 @@ final class ReconcileCommand implements Callable<Integer> {
 
     private int reconcileIds(@Nullable String password) throws IOException {
         if (sequence != null || documents.isGiven()) {
-            throw DatabaseOptions.usage(
+            throw StartupException.usage(
                     "--id-file names its own sequences and columns; reconcile a table or keys in a separate command");
         }
         IdColumns ids =
@@ -125,12 +124,12 @@ final class ReconcileCommand implements Callable<Integer> {
                     documents.sources(
                             name, cluster.getSchema(), accept.values(), streams, environment);
             if (!sources.has(name)) {
-                throw DatabaseOptions.usage(
+                throw StartupException.usage(
                         "name the keys and their numbers with --documents SOURCE, or a table with --table-file FILE");
             }
             SequenceDefinition definition = Definitions.of(cluster, name);
             if (definition == null) {
-                throw DatabaseOptions.usage(
+                throw StartupException.usage(
                         "there is no sequence " + name.toSql() + "; restore or create it first");
             }
             try (DocumentMerge merge = new DocumentMerge(name, definition, Purpose.RECONCILE, "")) {

@@ -99,8 +99,7 @@ final class RecoverCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         MarginRule rule = margins.rule();
         if (retire && !with.isEmpty()) {
-            throw new StartupException(
-                    StartupException.EXIT_USAGE,
+            throw StartupException.usage(
                     "--retire and --with are separate steps; see docs/incidents/lost-quorum.md");
         }
         requireDistinctDirectories();
@@ -202,8 +201,7 @@ final class RecoverCommand implements Callable<Integer> {
 
     private boolean agreed() throws IOException {
         if (!streams.interactive()) {
-            throw new StartupException(
-                    StartupException.EXIT_USAGE,
+            throw StartupException.usage(
                     "nothing was changed: there is no terminal to ask for"
                             + " confirmation; use --yes to confirm");
         }

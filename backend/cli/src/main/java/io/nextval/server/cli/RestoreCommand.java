@@ -23,7 +23,6 @@ import io.nextval.server.cli.options.AcceptOption;
 import io.nextval.server.cli.options.ChangesOption;
 import io.nextval.server.cli.options.CommonOptionsFirst;
 import io.nextval.server.cli.options.ConnectionOptions;
-import io.nextval.server.cli.options.DatabaseOptions;
 import io.nextval.server.cli.options.DocumentOptions;
 import io.nextval.server.cli.options.IdFileOption;
 import io.nextval.server.cli.options.MarginOptions;
@@ -127,12 +126,12 @@ final class RestoreCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, SQLException {
         if (dumps.size() != 1) {
-            throw DatabaseOptions.usage("name one dump, with --dump FILE");
+            throw StartupException.usage("name one dump, with --dump FILE");
         }
         Path from = dumps.get(0);
         MarginRule rule = margins.rule();
         if (!Files.isReadable(from) || Files.isDirectory(from)) {
-            throw DatabaseOptions.usage(
+            throw StartupException.usage(
                     "cannot read the file "
                             + from
                             + "; --dump takes what nextval dump has written");
@@ -146,7 +145,7 @@ final class RestoreCommand implements Callable<Integer> {
             try (BufferedReader text = TextFile.open(dump)) {
                 var unused = text.read(); // names the cause if the file is not text
             }
-            throw DatabaseOptions.usage(
+            throw StartupException.usage(
                     from
                             + " is not a file that nextval dump has written; nextval import reads the dumps of other databases");
         }
@@ -186,7 +185,7 @@ final class RestoreCommand implements Callable<Integer> {
                             "nothing was written: the dump has no sequence, so it was probably taken of an empty cluster after the loss. Use an earlier dump. To load only its users and schemas, run nextval import");
                 } else if (!plan.selectsAny()
                         && !(include.isEmpty() && exclude.isEmpty() && schemas.isEmpty())) {
-                    throw DatabaseOptions.usage(
+                    throw StartupException.usage(
                             "nothing was written: --include, --exclude and --schema select no sequence of the dump. A pattern matches the name without its schema");
                 }
                 plan.requireReachable(first);

@@ -1,6 +1,5 @@
 package io.nextval.server.cli;
 
-import io.nextval.server.threads.DaemonThreads;
 import io.nextval.server.cli.terminal.Streams;
 import io.nextval.server.config.ConfigLoader;
 import io.nextval.server.config.NodeConfig;
@@ -8,6 +7,7 @@ import io.nextval.server.config.Setting;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.instruments.LogThrottle;
 import io.nextval.server.node.Node;
+import io.nextval.server.threads.DaemonThreads;
 
 import org.jline.utils.Signals;
 
@@ -188,6 +188,6 @@ public final class ServerCommand implements Callable<Integer> {
     }
 
     private static void daemon(Runnable action, String name) {
-DaemonThreads.unstarted(name, action).start();
+        DaemonThreads.unstarted(name, action).start();
     }
 }

@@ -38,6 +38,11 @@ public final class StartupException extends RuntimeException {
         this.exitCode = exitCode;
     }
 
+    /** Creates one with {@link #EXIT_USAGE}. */
+    public static StartupException usage(String message) {
+        return new StartupException(EXIT_USAGE, message);
+    }
+
     /** Creates one whose message has several lines. The caller makes the names in it printable. */
     public static StartupException ofLines(int exitCode, String message) {
         StartupException exception = new StartupException(exitCode, message);

@@ -1,7 +1,5 @@
 package io.nextval.server.instruments;
 
-import java.util.Arrays;
-
 /**
  * A node's draw totals at one instant; the difference of two samples gives rates. Immutable,
  * although the array is not copied.
@@ -11,5 +9,4 @@ import java.util.Arrays;
  * @param calls the calls for numbers in each bucket of {@link DurationHistogram}
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
-public record Sample(long nanoTime, long numbers, long[] calls) {
-}
+public record Sample(long nanoTime, long numbers, long[] calls) {}

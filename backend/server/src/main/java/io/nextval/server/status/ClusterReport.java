@@ -105,10 +105,7 @@ public record ClusterReport(
      * @param nodeStatus its self-reported status; null if it is down, too busy or starting
      */
     public record NodeReport(
-            KnownNode known,
-            boolean up,
-            long roundTripNanos,
-            @Nullable NodeStatus nodeStatus) {
+            KnownNode known, boolean up, long roundTripNanos, @Nullable NodeStatus nodeStatus) {
 
         public String id() {
             return known.record().id();

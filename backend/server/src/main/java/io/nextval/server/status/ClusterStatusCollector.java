@@ -218,7 +218,7 @@ public final class ClusterStatusCollector implements AutoCloseable {
 
     private NodeReport node(KnownNode node, Response heard) {
         String id = node.record().id();
-        
+
         long roundTripNanos =
                 view.others().roundTrips().nanosByNode(System.nanoTime()).getOrDefault(id, -1L);
         return new NodeReport(node, heard.up(), roundTripNanos, heard.nodeStatus());

@@ -78,7 +78,9 @@ final class ListedSource implements QuerySource {
                         List.of(),
                         0,
                         0,
-                        SequenceUsage.NONE), group, null);
+                        SequenceUsage.NONE),
+                group,
+                null);
     }
 
     @Override

@@ -87,7 +87,8 @@ final class SampleReport {
         NodeRecord record = new NodeRecord(id, new UUID(0, 1), "h:7651", "h", 7650, "");
         return new NodeReport(
                 new KnownNode(record, false, "", false, 1),
-                up, up && nodeStatus == null ? 80_250_000 : -1,
+                up,
+                up && nodeStatus == null ? 80_250_000 : -1,
                 nodeStatus);
     }
 

@@ -28,8 +28,7 @@ class HealthChecksTest {
 
     private static NodeReport node(String id, boolean up, @Nullable NodeStatus nodeStatus) {
         NodeRecord record = new NodeRecord(id, new UUID(0, 1), "h:7651", "h", 7650, "");
-        return new NodeReport(
-                new KnownNode(record, false, "", false, 1), up, -1, nodeStatus);
+        return new NodeReport(new KnownNode(record, false, "", false, 1), up, -1, nodeStatus);
     }
 
     private static NodeStatus nodeStatus(

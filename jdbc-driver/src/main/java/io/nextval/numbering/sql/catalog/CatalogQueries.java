@@ -1,8 +1,8 @@
 package io.nextval.numbering.sql.catalog;
 
-import io.nextval.jdbc.queries.Jdbc;
 import static java.util.Objects.requireNonNullElse;
 
+import io.nextval.jdbc.queries.Jdbc;
 import io.nextval.numbering.sql.catalog.TableCatalog.Field;
 import io.nextval.numbering.sql.catalog.TableCatalog.Index;
 import io.nextval.numbering.sql.catalog.TableCatalog.Relation;
@@ -12,7 +12,6 @@ import io.nextval.rules.SqlQuotes;
 import org.jspecify.annotations.Nullable;
 
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -225,8 +224,17 @@ record CatalogQueries(Connection connection, String product, TableName table) {
                         .values());
     }
 
-    private List<Row> query(String sql, @Nullable Object... values) throws SQLException { return Jdbc.list(connection, sql, CatalogQueries::row, values); }
+    private List<Row> query(String sql, @Nullable Object... values) throws SQLException {
+        return Jdbc.list(connection, sql, CatalogQueries::row, values);
+    }
 
-private static Row row(ResultSet row) throws SQLException { Map<String, String> cells = new HashMap<>();
-for (int i = 1; i <= row.getMetaData().getColumnCount(); i++) { cells.put(row.getMetaData().getColumnLabel(i).toLowerCase(Locale.ROOT), requireNonNullElse(row.getString(i), "")); } return new Row(cells); }
+    private static Row row(ResultSet row) throws SQLException {
+        Map<String, String> cells = new HashMap<>();
+        for (int i = 1; i <= row.getMetaData().getColumnCount(); i++) {
+            cells.put(
+                    row.getMetaData().getColumnLabel(i).toLowerCase(Locale.ROOT),
+                    requireNonNullElse(row.getString(i), ""));
+        }
+        return new Row(cells);
+    }
 }

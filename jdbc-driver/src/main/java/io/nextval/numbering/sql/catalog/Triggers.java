@@ -7,8 +7,6 @@ import io.nextval.numbering.sql.database.Database;
 
 import org.jspecify.annotations.Nullable;
 
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -155,7 +153,12 @@ public final class Triggers {
     }
 
     private List<Trigger> query(String sql, @Nullable Object... values) throws SQLException {
-Jdbc.Reader<Trigger> trigger = row -> new Trigger(row.getString(1), row.getInt(2) == 1, String.valueOf(row.getString(3)));
-return database.statement(false, connection -> Jdbc.list(connection, sql, trigger, values));
+        Jdbc.Reader<Trigger> trigger =
+                row ->
+                        new Trigger(
+                                row.getString(1),
+                                row.getInt(2) == 1,
+                                String.valueOf(row.getString(3)));
+        return database.statement(false, connection -> Jdbc.list(connection, sql, trigger, values));
     }
 }

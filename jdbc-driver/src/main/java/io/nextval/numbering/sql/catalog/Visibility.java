@@ -5,7 +5,6 @@ import io.nextval.numbering.sql.columns.TableName;
 import io.nextval.numbering.sql.database.Database;
 
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.HashSet;
@@ -40,7 +39,8 @@ public final class Visibility {
     }
 
     private static boolean isFiltered(Connection connection, TableName name) throws SQLException {
-return Jdbc.query(connection, POSTGRES, row -> !row.next() || row.getBoolean(1), name.sql());
+        return Jdbc.query(
+                connection, POSTGRES, row -> !row.next() || row.getBoolean(1), name.sql());
     }
 
     /** Only if everything of that name is a table. */

@@ -1,12 +1,11 @@
 package io.nextval.numbering.sql.database;
 
 import io.nextval.jdbc.queries.Jdbc;
+
 import org.jspecify.annotations.Nullable;
 
-import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -28,7 +27,7 @@ public record Probes(Connections connections, String table) {
     }
 
     <T> T query(String sql, Jdbc.Reader<T> reader) throws SQLException {
-return lend(connection -> Jdbc.query(connection, sql, reader));
+        return lend(connection -> Jdbc.query(connection, sql, reader));
     }
 
     /** Null if the database lacks the syntax, or the user a privilege. */

@@ -1,6 +1,7 @@
 package io.nextval.server.cli.backup;
 
 import io.nextval.rules.Sha256;
+
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.OutputStreamWriter;
@@ -8,7 +9,6 @@ import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /** Forwards text, and computes the checksum of {@link DumpMarks} over it. */

@@ -74,8 +74,7 @@ public final class DumpMarks {
         if (!begins(head) && !hasChecksum) {
             return false;
         } else if (!last.startsWith(LAST)) {
-            throw new StartupException(
-                    StartupException.EXIT_USAGE,
+            throw StartupException.usage(
                     name
                             + " is a truncated dump: sequences are missing. Use a complete dump,"
                             + " which ends with the line \""
@@ -83,8 +82,7 @@ public final class DumpMarks {
                             + "…\"");
         } else if ((hasChecksum || head.contains(CHECKED))
                 && !last.endsWith(CHECKSUM + checksum(path, encoding))) {
-            throw new StartupException(
-                    StartupException.EXIT_USAGE,
+            throw StartupException.usage(
                     name
                             + " is a damaged dump: it does not match its checksum, so nothing was loaded. Use another copy. If you edited it on purpose, delete its first and last line and run it with nextval sql -f. The sequences then skip only the margin in its first line, so move them forward yourself");
         }

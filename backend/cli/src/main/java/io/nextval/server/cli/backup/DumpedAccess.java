@@ -16,7 +16,6 @@ import io.nextval.sql.statement.UserReference;
 import org.jspecify.annotations.Nullable;
 
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -74,7 +73,7 @@ public final class DumpedAccess {
     }
 
     private static boolean hasSequences(Connection cluster) throws SQLException {
-return Jdbc.hasRow(cluster, "SELECT name FROM nextval.sequences LIMIT 1");
+        return Jdbc.hasRow(cluster, "SELECT name FROM nextval.sequences LIMIT 1");
     }
 
     /** Whether the cluster has what a statement about a user, a role or a schema gives. */

@@ -267,7 +267,6 @@ public final class SequenceChanges {
     }
 
     private static StartupException refusal(String where, String problem) {
-        return new StartupException(
-                StartupException.EXIT_USAGE, where + ": " + problem + ". Nothing was changed");
+        return StartupException.usage(where + ": " + problem + ". Nothing was changed");
     }
 }

@@ -1,8 +1,8 @@
 package io.nextval.server.cli.bench;
 
 import io.nextval.jdbc.queries.Jdbc;
+
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.function.Supplier;
@@ -42,7 +42,10 @@ public record Database(
 
     /** Returns the number of sequencer groups of a Nextval cluster. */
     public int groups() throws SQLException {
-try (Connection connection = connections.open()) { String sql = "SELECT count(*) FROM nextval.groups WHERE slots > 0"; return Jdbc.one(connection, sql, count -> count.getInt(1)); }
+        try (Connection connection = connections.open()) {
+            String sql = "SELECT count(*) FROM nextval.groups WHERE slots > 0";
+            return Jdbc.one(connection, sql, count -> count.getInt(1));
+        }
     }
 
     /** The SQL of a call. */

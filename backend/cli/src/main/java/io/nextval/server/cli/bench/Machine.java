@@ -1,6 +1,7 @@
 package io.nextval.server.cli.bench;
 
 import io.nextval.server.threads.DaemonThreads;
+
 import org.HdrHistogram.Histogram;
 
 import java.io.IOException;

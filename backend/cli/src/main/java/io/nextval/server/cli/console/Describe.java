@@ -1,10 +1,8 @@
 package io.nextval.server.cli.console;
 
 import io.nextval.jdbc.queries.Jdbc;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
+
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 
 /** The commands that begin with {@code \d}: queries over the catalog, printed like any other. */
@@ -143,7 +141,7 @@ final class Describe {
 
     /** Whether the sequence has a row in {@link #NUMBERED} or {@link #DATED}. */
     private boolean matches(String rows, List<String> name) throws SQLException {
-return Jdbc.hasRow(session.connection(), "SELECT 1" + rows, name.get(0), name.get(1));
+        return Jdbc.hasRow(session.connection(), "SELECT 1" + rows, name.get(0), name.get(1));
     }
 
     /** Returns the schema and name of each matching sequence. */
@@ -153,6 +151,10 @@ return Jdbc.hasRow(session.connection(), "SELECT 1" + rows, name.get(0), name.ge
                         + FROM
                         + names.condition("schemaname", "sequencename")
                         + " ORDER BY 1, 2";
-        return Jdbc.list(session.connection(), sql, row -> List.of(row.getString(1), row.getString(2)), names.parameters().toArray());
+        return Jdbc.list(
+                session.connection(),
+                sql,
+                row -> List.of(row.getString(1), row.getString(2)),
+                names.parameters().toArray());
     }
 }

@@ -1,6 +1,7 @@
 package io.nextval.server.cli.console;
 
 import io.nextval.jdbc.queries.Jdbc;
+
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;

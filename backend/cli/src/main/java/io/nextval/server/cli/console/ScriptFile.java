@@ -35,8 +35,7 @@ public final class ScriptFile {
     public static void check(List<Path> files, @Nullable Charset encoding) throws IOException {
         for (Path file : files) {
             if (!file.equals(STANDARD_INPUT) && !Files.isReadable(file)) {
-                throw new StartupException(
-                        StartupException.EXIT_USAGE,
+                throw StartupException.usage(
                         "the file "
                                 + file
                                 + (Files.exists(file) ? " cannot be read" : " does not exist"));

@@ -1,11 +1,11 @@
 package io.nextval.server.cli.console;
 
-import io.nextval.server.threads.DaemonThreads;
 import io.nextval.jdbc.queries.Jdbc;
 import io.nextval.server.cli.connect.Target;
 import io.nextval.server.cli.console.result.Display;
 import io.nextval.server.cli.console.result.OutputFormat;
 import io.nextval.server.cli.console.result.ResultPrinter;
+import io.nextval.server.threads.DaemonThreads;
 import io.nextval.sql.error.SqlState;
 
 import org.jspecify.annotations.Nullable;

@@ -58,8 +58,7 @@ public final class SeveralSources implements AutoCloseable {
 
     /** The refusal of a Nextval cluster or dump, whose keys and accounts cannot be merged. */
     public static StartupException notAlone(String source) {
-        return new StartupException(
-                StartupException.EXIT_USAGE,
+        return StartupException.usage(
                 source
                         + " has the sequences of a Nextval cluster, which cannot be merged with other sources; import it with a command of its own");
     }

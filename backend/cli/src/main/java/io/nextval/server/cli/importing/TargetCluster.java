@@ -16,7 +16,6 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 
 /** Reads, creates and advances the sequences of one schema in the cluster. */
 final class TargetCluster {
@@ -64,7 +63,14 @@ final class TargetCluster {
                 }
                 // The sequence is unused since it was created or set, or this user lacks the
                 // privilege.
-                return Jdbc.one(connection, "SELECT last_value, is_called FROM " + quoted(name), value -> place(row, value.getLong("last_value"), value.getBoolean("is_called")));
+                return Jdbc.one(
+                        connection,
+                        "SELECT last_value, is_called FROM " + quoted(name),
+                        value ->
+                                place(
+                                        row,
+                                        value.getLong("last_value"),
+                                        value.getBoolean("is_called")));
             }
         }
     }

@@ -43,8 +43,7 @@ public final class ClassArchive {
         String name = System.getProperty(PROPERTY, "");
         String home = System.getProperty(LaunchSettings.HOME_PROPERTY, "");
         if (name.isEmpty() || home.isEmpty()) {
-            throw new StartupException(
-                    StartupException.EXIT_USAGE,
+            throw StartupException.usage(
                     "prepare must be run through bin/nextval of an unpacked distribution");
         }
         Path file = Path.of(name);

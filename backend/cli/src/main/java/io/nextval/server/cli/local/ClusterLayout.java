@@ -78,8 +78,7 @@ public record ClusterLayout(List<Member> members) {
     static ClusterLayout onFixedPorts(int nodes, int firstPort) {
         int span = NODE_PORT_STEP * (nodes - 1) + POSTGRES_OFFSET;
         if (firstPort < 1 || firstPort > PORT_MAX - span) {
-            throw new StartupException(
-                    StartupException.EXIT_USAGE,
+            throw StartupException.usage(
                     "bad value '"
                             + firstPort
                             + "' for --port; allowed: 1 to "

@@ -55,8 +55,7 @@ public final class LocalCluster implements AutoCloseable {
         Path path = directory.path();
         ClusterLayout stored = ClusterLayout.isIn(path) ? ClusterLayout.read(path) : null;
         if (stored != null && stored.members().size() != nodes) {
-            throw new StartupException(
-                    StartupException.EXIT_USAGE,
+            throw StartupException.usage(
                     "the cluster in "
                             + path
                             + " has "
@@ -68,8 +67,7 @@ public final class LocalCluster implements AutoCloseable {
         if (firstPort != null) {
             ClusterLayout layout = ClusterLayout.onFixedPorts(nodes, firstPort);
             if (stored != null && !stored.equals(layout)) {
-                throw new StartupException(
-                        StartupException.EXIT_USAGE,
+                throw StartupException.usage(
                         "--port "
                                 + firstPort
                                 + " conflicts with the cluster in "

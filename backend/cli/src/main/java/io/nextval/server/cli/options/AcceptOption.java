@@ -2,6 +2,7 @@ package io.nextval.server.cli.options;
 
 import io.nextval.server.cli.documents.Acceptance;
 import io.nextval.server.cli.documents.Doubt;
+import io.nextval.server.config.StartupException;
 
 import picocli.CommandLine.Option;
 
@@ -40,7 +41,7 @@ public final class AcceptOption {
         Doubt.Kind kind = kind(parts[0]);
         List<String> counters = Stream.of(parts[1].split(",", -1)).map(String::strip).toList();
         if (counters.contains("")) {
-            throw DatabaseOptions.usage(
+            throw StartupException.usage(
                     "bad value '"
                             + value
                             + "' for --accept: the name of a counter is empty; write the counters as the refusal prints them");
@@ -54,7 +55,7 @@ public final class AcceptOption {
                 .findAny()
                 .orElseThrow(
                         () ->
-                                DatabaseOptions.usage(
+                                StartupException.usage(
                                         "bad value '"
                                                 + word
                                                 + "' for --accept; allowed: missing, similar, ahead or dates, for a sequence that has --documents"));

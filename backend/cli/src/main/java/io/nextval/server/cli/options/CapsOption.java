@@ -1,7 +1,5 @@
 package io.nextval.server.cli.options;
 
-import static io.nextval.server.cli.options.DatabaseOptions.usage;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
@@ -11,6 +9,7 @@ import io.nextval.server.auditreport.Counts;
 import io.nextval.server.cli.files.PrivateFile;
 import io.nextval.server.cli.importing.Caps;
 import io.nextval.server.cli.terminal.Streams;
+import io.nextval.server.config.StartupException;
 
 import org.jspecify.annotations.Nullable;
 
@@ -57,16 +56,18 @@ public final class CapsOption {
         boolean mySql = allAre(sources, "jdbc:(mariadb|mysql):.*");
         hasStatements = mySql || allAre(sources, "jdbc:postgresql:.*");
         if (lift && (file != null || !mySql)) {
-            throw usage(
+            throw StartupException.usage(
                     "--lift-caps applies only without --caps, and if every --from is a jdbc:mariadb: or jdbc:mysql: URL");
         } else if (lift && noColumns) {
-            throw usage("--lift-caps checks the ids of the sources; leave out --no-columns");
+            throw StartupException.usage(
+                    "--lift-caps checks the ids of the sources; leave out --no-columns");
         } else if (file == null) {
             return;
         } else if (sources.stream().noneMatch(source -> source.startsWith("jdbc:"))) {
-            throw usage("--caps applies only to a database; for a file, choose a --margin");
+            throw StartupException.usage(
+                    "--caps applies only to a database; for a file, choose a --margin");
         } else if (margin != null && margin < Caps.DISTANCE_IN_INCREMENTS) {
-            throw usage(
+            throw StartupException.usage(
                     "--caps needs a --margin of at least %d, because a cap must not lie before the source's next value"
                             .formatted(Caps.DISTANCE_IN_INCREMENTS));
         }
@@ -75,12 +76,12 @@ public final class CapsOption {
                         ? "it is read-only"
                         : PrivateFile.problem(file);
         if (!problem.isEmpty()) {
-            throw usage("cannot write to " + file + ": " + problem);
+            throw StartupException.usage("cannot write to " + file + ": " + problem);
         }
         for (int i = 0; mySql && i < sources.size(); i++) {
             Path own = fileOf(i, sources.size());
             if (Files.exists(own)) {
-                throw usage(
+                throw StartupException.usage(
                         own
                                 + " exists, and may be meant for another source; give --caps a new name");
             }

@@ -2,6 +2,7 @@ package io.nextval.server.cli.options;
 
 import io.nextval.server.cli.backup.SequenceChanges;
 import io.nextval.server.cli.console.StatementReader;
+import io.nextval.server.config.StartupException;
 import io.nextval.server.text.TextFile;
 
 import picocli.CommandLine.Option;
@@ -27,7 +28,7 @@ public final class ChangesOption {
         SequenceChanges changes = new SequenceChanges();
         for (Path file : files) {
             if (!Files.isReadable(file) || Files.isDirectory(file)) {
-                throw DatabaseOptions.usage(
+                throw StartupException.usage(
                         "cannot read the file "
                                 + file
                                 + "; --changes takes a file with SQL statements");

@@ -2,6 +2,7 @@ package io.nextval.server.cli.options;
 
 import io.nextval.server.cli.tables.InvoiceTable;
 import io.nextval.server.cli.tables.TableSettings;
+import io.nextval.server.config.StartupException;
 
 import org.jspecify.annotations.Nullable;
 
@@ -48,7 +49,7 @@ public final class ColumnOptions {
     public void check(TableOptions tables) {
         if (!tables.hasTableOption()
                 && (key != null || number != null || series != null || date != null)) {
-            throw DatabaseOptions.usage(
+            throw StartupException.usage(
                     "the column options apply only to --table; add that option, or write their keys into the table file");
         }
     }

@@ -57,10 +57,12 @@ public final class ConnectionOptions {
      * @throws StartupException if the URL is invalid or the connection fails
      */
     public Connection connect(@Nullable String password, Map<String, String> environment) {
-        return connect(target(password, environment)); }
+        return connect(target(password, environment));
+    }
 
-/** As the other method, for a target that is already known. */
-public static Connection connect(Target target) { try {
+    /** As the other method, for a target that is already known. */
+    public static Connection connect(Target target) {
+        try {
             return target.connect();
         } catch (SQLException e) {
             throw connectionFailure(target, e);

@@ -42,7 +42,7 @@ public final class DatabaseOptions {
             Streams streams,
             Map<String, String> environment) {
         if (query != null && places.stream().noneMatch(DatabaseOptions::isUrl)) {
-            throw usage(
+            throw StartupException.usage(
                     "--query applies only to documents in a database; give its JDBC URL as the source");
         }
         List<DocumentSource> sources = new ArrayList<>();
@@ -53,7 +53,7 @@ public final class DatabaseOptions {
                                 ? new DocumentSource.Input(streams.in())
                                 : new DocumentSource.File(Path.of(place), encoding));
             } else if (query == null) {
-                throw usage(
+                throw StartupException.usage(
                         "a JDBC URL requires --query, with a SELECT of the columns code or number, and as needed series, on_date and key");
             } else {
                 sources.add(
@@ -70,14 +70,10 @@ public final class DatabaseOptions {
 
     private static boolean isUrl(String place) {
         if (place.matches("(?s)[a-z]{2,}://.*")) {
-            throw usage(
+            throw StartupException.usage(
                     "a database must be given as a JDBC URL, such as jdbc:postgresql://HOST/DATABASE");
         }
         return place.startsWith("jdbc:");
-    }
-
-    public static StartupException usage(String message) {
-        return new StartupException(StartupException.EXIT_USAGE, message);
     }
 
     /** Parses the name of a sequence. */
@@ -86,7 +82,7 @@ public final class DatabaseOptions {
             QualifiedName name = Parser.sequenceName(text);
             return name.schema() == null ? new QualifiedName(defaultSchema, name.name()) : name;
         } catch (SqlException e) {
-            throw usage("bad value for " + option + ": " + e.getMessage());
+            throw StartupException.usage("bad value for " + option + ": " + e.getMessage());
         }
     }
 }

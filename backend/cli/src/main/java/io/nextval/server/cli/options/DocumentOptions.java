@@ -139,7 +139,7 @@ public final class DocumentOptions {
         values.forEach(value -> Optional.ofNullable(value.sequence()).ifPresent(names::add));
         if (names.size() != 1
                 || !(hasTable || values.stream().allMatch(value -> value.sequence() != null))) {
-            throw DatabaseOptions.usage(
+            throw StartupException.usage(
                     "name one sequence, with --sequence NAME or --documents NAME=SOURCE, and give only its tables");
         }
         return names.iterator().next();
@@ -206,7 +206,7 @@ public final class DocumentOptions {
         @Nullable String one(List<String> texts, String option) {
             List<String> values = own(texts).isEmpty() ? common(texts) : own(texts);
             if (values.size() > 1) {
-                throw DatabaseOptions.usage(
+                throw StartupException.usage(
                         option
                                 + " is given twice for sequence "
                                 + name.toSql()
@@ -233,7 +233,7 @@ public final class DocumentOptions {
         for (Value value : Value.all(documents, schema)) {
             QualifiedName name = only != null ? only : value.sequence();
             if (name == null) {
-                throw DatabaseOptions.usage(
+                throw StartupException.usage(
                         "bad value for --documents; write SEQUENCE=SOURCE, beginning with the name of the sequence");
             }
             names.add(name);
@@ -241,7 +241,7 @@ public final class DocumentOptions {
         for (Value value : Value.all(query, schema)) {
             // One query for several sequences would give each the documents of all.
             if (value.sequence() == null ? names.size() != 1 : !names.contains(value.sequence())) {
-                throw DatabaseOptions.usage(
+                throw StartupException.usage(
                         "--query must belong to one sequence that has --documents; write --query SEQUENCE=SQL");
             }
         }
@@ -310,7 +310,7 @@ public final class DocumentOptions {
                         verbatim,
                         lineItems);
         if (columns.code() != null && columns.number() != null) {
-            throw DatabaseOptions.usage(
+            throw StartupException.usage(
                     "--code-column replaces --number-column; give only one of them");
         }
         return columns.withPlaceholder(tables.placeholder());

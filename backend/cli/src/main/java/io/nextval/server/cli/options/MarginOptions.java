@@ -1,6 +1,7 @@
 package io.nextval.server.cli.options;
 
 import io.nextval.server.cli.backup.position.MarginRule;
+import io.nextval.server.config.StartupException;
 import io.nextval.sql.model.QualifiedName;
 
 import picocli.CommandLine.Option;
@@ -47,7 +48,7 @@ public final class MarginOptions {
                                 values);
             }
             if (earlier != null) {
-                throw DatabaseOptions.usage(
+                throw StartupException.usage(
                         "--margin is given twice for the same sequences; give it once");
             }
         }
@@ -62,7 +63,7 @@ public final class MarginOptions {
             values = -1;
         }
         if (values < 0) {
-            throw DatabaseOptions.usage(
+            throw StartupException.usage(
                     "bad value '"
                             + text
                             + "' for --margin; allowed: 0 or more"

@@ -4,6 +4,7 @@ import io.nextval.server.cli.tables.InvoiceTable;
 import io.nextval.server.cli.tables.TableFile;
 import io.nextval.server.cli.tables.TableKey;
 import io.nextval.server.cli.tables.TableSettings;
+import io.nextval.server.config.StartupException;
 import io.nextval.sql.model.QualifiedName;
 
 import org.jspecify.annotations.Nullable;
@@ -187,11 +188,11 @@ public final class TableOptions {
         for (TableSettings each : settings(only, schema, columns)) {
             InvoiceTable next = each.table(schema, login);
             if (only != null && !only.equals(next.sequence())) {
-                throw DatabaseOptions.usage(
+                throw StartupException.usage(
                         "%s has the sequence %s, but the command is for %s; leave out one of them"
                                 .formatted(next, next.sequence().toSql(), only.toSql()));
             } else if (!places.add(place(next))) {
-                throw DatabaseOptions.usage(next + " is described twice; leave out one of them");
+                throw StartupException.usage(next + " is described twice; leave out one of them");
             }
             tables.forEach(earlier -> requireSameKind(earlier, next));
             tables.add(next);
@@ -201,7 +202,7 @@ public final class TableOptions {
 
     private static void requireSameKind(InvoiceTable one, InvoiceTable other) {
         if (one.sequence().equals(other.sequence()) && one.isEventLog() != other.isEventLog()) {
-            throw DatabaseOptions.usage(
+            throw StartupException.usage(
                     "%s is an event log, but %s has the same sequence and is none; set event-log for all tables of a sequence, or for none"
                             .formatted(
                                     one.isEventLog() ? one : other,
@@ -233,7 +234,7 @@ public final class TableOptions {
             QualifiedName sequence =
                     isPrefixed ? DatabaseOptions.sequence(parts.group(1), schema, "--table") : only;
             if (sequence == null) {
-                throw DatabaseOptions.usage(
+                throw StartupException.usage(
                         "--table lacks its sequence; write --table SEQUENCE=TABLE");
             }
             Columns named = columns.apply(sequence);
@@ -246,7 +247,7 @@ public final class TableOptions {
             all.add(new TableSettings(values, null));
         } else if (!values.isEmpty()) {
             TableKey first = values.keySet().iterator().next();
-            throw DatabaseOptions.usage(
+            throw StartupException.usage(
                     "%s applies only to --table; add that option, or write the key %s into the table file"
                             .formatted(first.option(), first.key()));
         }

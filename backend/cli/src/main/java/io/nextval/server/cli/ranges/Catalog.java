@@ -61,7 +61,9 @@ record Catalog(
                 1,
                 1,
                 Long.MAX_VALUE,
-                1, null, true,
+                1,
+                null,
+                true,
                 column,
                 List.of());
     }

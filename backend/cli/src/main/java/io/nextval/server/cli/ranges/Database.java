@@ -156,7 +156,8 @@ final class Database implements AutoCloseable {
                 + PrimaryCheck.remedy(e);
     }
 
-    static <T> List<T> all(Statement statement, String query, Jdbc.Reader<T> reader) throws SQLException {
+    static <T> List<T> all(Statement statement, String query, Jdbc.Reader<T> reader)
+            throws SQLException {
         List<T> all = new ArrayList<>();
         try (ResultSet rows = statement.executeQuery(query)) {
             while (rows.next()) {

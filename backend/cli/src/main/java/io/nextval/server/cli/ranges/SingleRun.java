@@ -81,8 +81,7 @@ public record SingleRun(List<IdSection> sections, @Nullable Duration delayMax, S
                         requested.merge(known, ids, Math::max);
                     } else if (members.down().isEmpty()) {
                         List<String> all = names.keySet().stream().map(Object::toString).toList();
-                        throw new StartupException(
-                                StartupException.EXIT_USAGE,
+                        throw StartupException.usage(
                                 "bad value for --reserve: the id file has no sequence "
                                         + name
                                         + NearestName.hint(name.toSql(), all));

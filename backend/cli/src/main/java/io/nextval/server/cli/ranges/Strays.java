@@ -1,8 +1,8 @@
 package io.nextval.server.cli.ranges;
 
-import io.nextval.jdbc.queries.Jdbc;
 import static io.nextval.rules.SqlQuotes.postgresLiteral;
 
+import io.nextval.jdbc.queries.Jdbc;
 import io.nextval.server.cli.ids.LocalColumn;
 import io.nextval.server.cli.ids.RangeRecord;
 import io.nextval.server.cli.ranges.Member.Site;

@@ -33,8 +33,7 @@ record RecoveredChanges(List<OfflineGroup> groups, SequenceChanges changes) {
         for (String schema : changes.schemas()) {
             if (catalog.apply(new CreateSchemaCommand(catalog.ticket(), schema, true))
                     instanceof Answer.Rejected refusal) {
-                throw new StartupException(
-                        StartupException.EXIT_USAGE,
+                throw StartupException.usage(
                         "nothing was changed: schema "
                                 + schema
                                 + " of --changes cannot be created: "

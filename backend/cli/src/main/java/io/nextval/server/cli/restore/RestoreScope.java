@@ -55,8 +55,7 @@ public record RestoreScope(Predicate<QualifiedName> selected, Set<QualifiedName>
         Set<QualifiedName> kept = new HashSet<>(candidates);
         for (QualifiedName name : documents.bySequence().keySet()) {
             if (!selected.test(name)) {
-                throw new StartupException(
-                        StartupException.EXIT_USAGE,
+                throw StartupException.usage(
                         "sequence "
                                 + name.toSql()
                                 + " has documents, but --include, --exclude or --schema leaves it out; correct these options");
@@ -160,8 +159,7 @@ public record RestoreScope(Predicate<QualifiedName> selected, Set<QualifiedName>
     /** Refuses documents on standard input, because the restore has to read them again. */
     private static void requireRereadable(QualifiedName name, DocumentSources.Given given) {
         if (given.sources().stream().anyMatch(DocumentSource.Input.class::isInstance)) {
-            throw new StartupException(
-                    StartupException.EXIT_USAGE,
+            throw StartupException.usage(
                     "nothing was written: sequence "
                             + name.toSql()
                             + " of this cluster is behind its documents, so they must be read twice; give them as a file, not on standard input");

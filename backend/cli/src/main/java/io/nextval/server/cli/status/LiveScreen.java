@@ -1,6 +1,7 @@
 package io.nextval.server.cli.status;
 
 import io.nextval.server.threads.DaemonThreads;
+
 import org.jline.terminal.Attributes;
 import org.jline.terminal.Size;
 import org.jline.terminal.Terminal;

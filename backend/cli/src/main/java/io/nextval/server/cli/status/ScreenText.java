@@ -1,7 +1,6 @@
 package io.nextval.server.cli.status;
 
 import io.nextval.server.cli.status.ClusterStatus.Problem;
-import io.nextval.server.cli.status.ClusterStatus.Tick;
 import io.nextval.server.text.TextTable;
 
 import java.util.ArrayList;

@@ -9,7 +9,6 @@ import io.nextval.server.cli.status.ClusterStatus.Moves;
 import io.nextval.server.cli.status.ClusterStatus.Node;
 import io.nextval.server.cli.status.ClusterStatus.Problem;
 import io.nextval.server.cli.status.ClusterStatus.Rates;
-import io.nextval.server.cli.status.ClusterStatus.Tick;
 import io.nextval.server.status.ActionStatus;
 import io.nextval.server.status.PlannerStatus;
 
@@ -71,7 +70,9 @@ public final class StatusQueries {
                                         r.getString("problem"),
                                         text(r, "advice"))));
         List<Long> history = new ArrayList<>();
-each("SELECT * FROM nextval.activity_history ORDER BY seconds_ago", r -> history.add(r.getLong("numbers")));
+        each(
+                "SELECT * FROM nextval.activity_history ORDER BY seconds_ago",
+                r -> history.add(r.getLong("numbers")));
         List<Event> events = new ArrayList<>();
         each(
                 "SELECT * FROM nextval.events ORDER BY happened DESC",

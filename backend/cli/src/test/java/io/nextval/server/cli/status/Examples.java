@@ -6,7 +6,6 @@ import io.nextval.server.cli.status.ClusterStatus.Member;
 import io.nextval.server.cli.status.ClusterStatus.Node;
 import io.nextval.server.cli.status.ClusterStatus.Problem;
 import io.nextval.server.cli.status.ClusterStatus.Rates;
-import io.nextval.server.cli.status.ClusterStatus.Tick;
 
 import org.jspecify.annotations.Nullable;
 

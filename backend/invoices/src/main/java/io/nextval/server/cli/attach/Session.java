@@ -1,8 +1,8 @@
 package io.nextval.server.cli.attach;
 
-import io.nextval.jdbc.queries.Jdbc;
 import static java.util.Objects.requireNonNullElse;
 
+import io.nextval.jdbc.queries.Jdbc;
 import io.nextval.numbering.sql.database.Connections;
 import io.nextval.server.cli.connect.SourceDatabase;
 import io.nextval.server.config.StartupException;
@@ -67,7 +67,7 @@ record Session(Connection connection) implements Connections, AutoCloseable {
 
     /** Returns the rows of a query as texts, with an empty one for NULL. */
     List<List<String>> rows(String sql) throws SQLException {
-return Jdbc.query(connection, sql, Session::texts);
+        return Jdbc.query(connection, sql, Session::texts);
     }
 
     /** As {@link #rows(String)}, for a query with parameters. */

@@ -201,8 +201,7 @@ record TargetTable(
     }
 
     static StartupException refusal(InvoiceTable table, String problem) {
-        return new StartupException(
-                StartupException.EXIT_USAGE, "cannot attach " + table + ": " + problem);
+        return StartupException.usage("cannot attach " + table + ": " + problem);
     }
 
     /** The declared length of a column; the greatest integer if it has none. */

@@ -1,8 +1,8 @@
 package io.nextval.server.cli.audit;
 
-import io.nextval.jdbc.queries.Jdbc;
 import static java.util.Objects.requireNonNull;
 
+import io.nextval.jdbc.queries.Jdbc;
 import io.nextval.server.auditreport.ReportScope;
 import io.nextval.server.auditreport.ReportedAccount;
 import io.nextval.server.cli.backup.live.DumpPages;
@@ -18,13 +18,11 @@ import io.nextval.sql.statement.AdvanceCounters.Position;
 import org.jspecify.annotations.Nullable;
 
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.time.OffsetDateTime;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -292,7 +290,7 @@ final class AccountReader {
 
     private <T> List<T> query(String sql, Jdbc.Reader<T> reader, Object... more)
             throws SQLException {
-return Jdbc.list(cluster, sql, reader, arguments(more));
+        return Jdbc.list(cluster, sql, reader, arguments(more));
     }
 
     private ReportedAccount account(ResultSet row) throws SQLException {

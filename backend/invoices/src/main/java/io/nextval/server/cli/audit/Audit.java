@@ -1,7 +1,7 @@
 package io.nextval.server.cli.audit;
 
-import io.nextval.jdbc.queries.Jdbc;
 import io.nextval.jdbc.connection.NextvalConnection;
+import io.nextval.jdbc.queries.Jdbc;
 import io.nextval.rules.SqlQuotes;
 import io.nextval.server.auditreport.AuditReport;
 import io.nextval.server.auditreport.ReportOrigin;
@@ -34,9 +34,7 @@ import java.io.PrintWriter;
 import java.io.Writer;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -93,16 +91,20 @@ public final class Audit implements Closeable {
 
     private static ReportOrigin origin(Connection cluster) throws SQLException {
         DatabaseMetaData about = cluster.getMetaData();
-        String user = Jdbc.one(cluster, "SELECT current_user", row -> Objects.toString(row.getString(1), ""));
-            return new ReportOrigin(
-                    cluster.unwrap(NextvalConnection.class).client().clusterId()
-                            + " at "
-                            + ShownUrl.of(about.getURL()),
-                    user,
-                    "nextval "
-                            + ServerVersion.current()
-                            + " with a node of version "
-                            + about.getDatabaseProductVersion());
+        String user =
+                Jdbc.one(
+                        cluster,
+                        "SELECT current_user",
+                        row -> Objects.toString(row.getString(1), ""));
+        return new ReportOrigin(
+                cluster.unwrap(NextvalConnection.class).client().clusterId()
+                        + " at "
+                        + ShownUrl.of(about.getURL()),
+                user,
+                "nextval "
+                        + ServerVersion.current()
+                        + " with a node of version "
+                        + about.getDatabaseProductVersion());
     }
 
     private RowStore newTable() {
@@ -240,7 +242,10 @@ public final class Audit implements Closeable {
     }
 
     private long settled() throws SQLException {
-return Jdbc.one(cluster, "SELECT settled(" + sequenceLiteral() + ")", row -> Objects.requireNonNullElse(row.getObject(1, Long.class), Long.MIN_VALUE));
+        return Jdbc.one(
+                cluster,
+                "SELECT settled(" + sequenceLiteral() + ")",
+                row -> Objects.requireNonNullElse(row.getObject(1, Long.class), Long.MIN_VALUE));
     }
 
     /**
@@ -311,8 +316,8 @@ return Jdbc.one(cluster, "SELECT settled(" + sequenceLiteral() + ")", row -> Obj
 
     /** The cluster's time, with which the times in the accounts compare. */
     public Instant now() throws SQLException {
-String sql = "SELECT now() FROM nextval.placement";
-return Instant.ofEpochMilli(Jdbc.one(cluster, sql, row -> AccountReader.millis(row, 1)));
+        String sql = "SELECT now() FROM nextval.placement";
+        return Instant.ofEpochMilli(Jdbc.one(cluster, sql, row -> AccountReader.millis(row, 1)));
     }
 
     @Override

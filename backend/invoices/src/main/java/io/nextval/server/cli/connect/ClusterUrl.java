@@ -89,15 +89,13 @@ public final class ClusterUrl {
             return URLDecoder.decode(text, StandardCharsets.UTF_8);
         } catch (IllegalArgumentException e) {
             // The exception quotes the text, which may be a password.
-            throw new StartupException(
-                    StartupException.EXIT_USAGE,
+            throw StartupException.usage(
                     "bad URL: a % must be followed by two hexadecimal digits; write %25 for %");
         }
     }
 
     private static StartupException bad(String url, String why) {
-        return new StartupException(
-                StartupException.EXIT_USAGE,
+        return StartupException.usage(
                 "bad URL '"
                         + ShownUrl.of(url)
                         + "': "

@@ -29,8 +29,7 @@ public final class DriverJars {
         List<URL> urls = new ArrayList<>();
         for (Path jar : jars) {
             if (!Files.isReadable(jar)) {
-                throw new StartupException(
-                        StartupException.EXIT_USAGE, "the driver " + jar + " cannot be read");
+                throw StartupException.usage("the driver " + jar + " cannot be read");
             }
             urls.add(jar.toUri().toURL());
         }
@@ -39,8 +38,7 @@ public final class DriverJars {
         List<Driver> drivers = new ArrayList<>();
         ServiceLoader.load(Driver.class, loader).forEach(drivers::add);
         if (drivers.isEmpty()) {
-            throw new StartupException(
-                    StartupException.EXIT_USAGE,
+            throw StartupException.usage(
                     jars.get(0) + " has no JDBC driver that ServiceLoader finds");
         }
         return drivers;

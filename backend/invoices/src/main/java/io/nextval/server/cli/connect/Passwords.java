@@ -34,8 +34,7 @@ public final class Passwords {
         java.io.Console console = streams.terminal() ? System.console() : null;
         char[] typed = console == null ? null : console.readPassword("%s", prompt);
         if (typed == null) {
-            throw new StartupException(
-                    StartupException.EXIT_USAGE,
+            throw StartupException.usage(
                     "there is no terminal to ask for the password; set "
                             + variable
                             + ", and leave out the option that asks for the password, such as --password or --from-password");

@@ -99,8 +99,7 @@ public final class ProbeSettings {
         try {
             if (Arrays.stream(new NextvalDriver().getPropertyInfo(null, null))
                     .noneMatch(known -> known.name.equals(property))) {
-                throw new StartupException(
-                        StartupException.EXIT_USAGE,
+                throw StartupException.usage(
                         "unknown connection property '"
                                 + property
                                 + "'; see docs/reference/jdbc-properties.md");
@@ -117,8 +116,7 @@ public final class ProbeSettings {
             case "disable" -> TlsSettings.Mode.DISABLE;
             case "" -> TlsSettings.Mode.UNSET;
             default ->
-                    throw new StartupException(
-                            StartupException.EXIT_USAGE,
+                    throw StartupException.usage(
                             "bad value '"
                                     + text
                                     + "' for tls; allowed: verify-full, require or disable");

@@ -59,8 +59,7 @@ public record SourceDatabase(
 
     private Connection connect(Properties properties) throws IOException {
         if (!url.startsWith("jdbc:") || WRAPPING.matcher(url).matches()) {
-            throw new StartupException(
-                    StartupException.EXIT_USAGE,
+            throw StartupException.usage(
                     "bad URL '"
                             + shown()
                             + "' for the source; it must be a JDBC URL such as"
@@ -140,8 +139,7 @@ public record SourceDatabase(
     }
 
     private StartupException noDriver() {
-        return new StartupException(
-                StartupException.EXIT_USAGE,
+        return StartupException.usage(
                 "no driver for "
                         + shown()
                         + "; specify its jar with --driver-jar"

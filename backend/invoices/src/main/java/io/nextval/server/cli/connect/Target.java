@@ -73,8 +73,7 @@ public record Target(
         if (!text.startsWith("jdbc:") && SHORT.matcher(text).matches()) {
             return PREFIX + "//" + text;
         }
-        throw new StartupException(
-                StartupException.EXIT_USAGE,
+        throw StartupException.usage(
                 "bad URL '"
                         + ShownUrl.of(text)
                         + "'; allowed: "

@@ -9,8 +9,6 @@ import io.nextval.wire.optimizers.RangeMark;
 import org.jspecify.annotations.Nullable;
 
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
@@ -61,12 +59,20 @@ public final class ClusterMark {
     /** Returns the sequences that have the mark. */
     public static List<QualifiedName> all(Connection cluster) throws SQLException {
         List<QualifiedName> marked = new ArrayList<>();
-        Jdbc.forEach(cluster, "SELECT schema, name, comment FROM nextval.sequences WHERE comment LIKE ?", row -> { if (RangeMark.isIn(row.getString(3))) { marked.add(new QualifiedName(row.getString(1), row.getString(2))); } }, '%' + RangeMark.START + '%');
-return marked;
+        Jdbc.forEach(
+                cluster,
+                "SELECT schema, name, comment FROM nextval.sequences WHERE comment LIKE ?",
+                row -> {
+                    if (RangeMark.isIn(row.getString(3))) {
+                        marked.add(new QualifiedName(row.getString(1), row.getString(2)));
+                    }
+                },
+                '%' + RangeMark.START + '%');
+        return marked;
     }
 
     static @Nullable String comment(Connection cluster, QualifiedName name) throws SQLException {
-String sql = "SELECT comment FROM nextval.sequences WHERE schema = ? AND name = ?";
-return Jdbc.first(cluster, sql, row -> row.getString(1), name.schema(), name.name());
+        String sql = "SELECT comment FROM nextval.sequences WHERE schema = ? AND name = ?";
+        return Jdbc.first(cluster, sql, row -> row.getString(1), name.schema(), name.name());
     }
 }

@@ -61,8 +61,7 @@ public final class IdFile {
     private static List<IdSection> read(Path file, String schema, TableSettings.Login login) {
         List<Line> lines = SYNTAX.read(file);
         if (lines.isEmpty()) {
-            throw new StartupException(
-                    StartupException.EXIT_USAGE,
+            throw StartupException.usage(
                     file + " names no column; it needs the keys database, sequence and columns");
         }
         return split(lines, DATABASE).stream()

@@ -18,7 +18,6 @@ import java.io.IOException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -138,8 +137,8 @@ public final class IdRepair {
     private void apply(Move move) throws SQLException {
         if (move.creation() != null) {
             String schema = Objects.requireNonNull(move.name().schema());
-Jdbc.execute(cluster, new CreateSchema(schema, true).toSql());
-Jdbc.execute(cluster, move.creation());
+            Jdbc.execute(cluster, new CreateSchema(schema, true).toSql());
+            Jdbc.execute(cluster, move.creation());
         }
         if (move.isNeeded()) {
             advance(move);

@@ -6,7 +6,6 @@ import io.nextval.sql.model.QualifiedName;
 import org.jspecify.annotations.Nullable;
 
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -129,11 +128,13 @@ public record LocalCatalog(
 
     public static LocalCatalog read(Connection database) throws SQLException {
         Map<Long, LocalColumn> owners = new HashMap<>();
-        Jdbc.forEach(database,
+        Jdbc.forEach(
+                database,
                 DESCRIBED.formatted(OWNERS),
                 row -> owners.put(row.getLong("sequence"), column(row)));
         Map<Long, List<LocalColumn>> filled = new HashMap<>();
-        Jdbc.forEach(database,
+        Jdbc.forEach(
+                database,
                 DESCRIBED.formatted(FILLED),
                 row -> {
                     if (row.getBoolean("is_number")) {
@@ -141,7 +142,8 @@ public record LocalCatalog(
                                 .add(column(row));
                     }
                 });
-        List<LocalSequence> sequences = Jdbc.list(database, SEQUENCES, row -> sequence(row, owners, filled));
+        List<LocalSequence> sequences =
+                Jdbc.list(database, SEQUENCES, row -> sequence(row, owners, filled));
         return new LocalCatalog(sequences, foreignKeys(database));
     }
 
@@ -167,7 +169,8 @@ public record LocalCatalog(
             throws SQLException {
         Map<String, LocalColumn> referring = new HashMap<>();
         Map<String, LocalColumn> referred = new HashMap<>();
-        Jdbc.forEach(database,
+        Jdbc.forEach(
+                database,
                 DESCRIBED.formatted(FOREIGN_KEYS),
                 row ->
                         (row.getBoolean("refers") ? referring : referred)
@@ -186,7 +189,8 @@ public record LocalCatalog(
         if (parts.size() == 2) {
             parts.add(0, null);
         }
-        return Jdbc.first(database, DESCRIBED.formatted(NAMED), LocalCatalog::column, parts.toArray());
+        return Jdbc.first(
+                database, DESCRIBED.formatted(NAMED), LocalCatalog::column, parts.toArray());
     }
 
     /** Returns the other columns that refer to these, directly or not. */

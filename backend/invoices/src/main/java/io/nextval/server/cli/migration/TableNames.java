@@ -1,17 +1,15 @@
 package io.nextval.server.cli.migration;
 
-import io.nextval.rules.Sha256;
 import io.nextval.numbering.sql.SqlTable;
 import io.nextval.numbering.sql.TablePlaces;
 import io.nextval.numbering.sql.database.Connections;
+import io.nextval.rules.Sha256;
 import io.nextval.server.cli.tables.InvoiceTable;
 
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HexFormat;
@@ -59,7 +57,7 @@ public final class TableNames {
     }
 
     private static String digest(String text) {
-return HexFormat.of().formatHex(Sha256.of(text)).substring(0, DIGEST_CHARS);
+        return HexFormat.of().formatHex(Sha256.of(text)).substring(0, DIGEST_CHARS);
     }
 
     /** The name is the same when an interrupted restore is repeated. */

@@ -10,7 +10,6 @@ import io.nextval.server.endpoint.http.Json;
 import org.jspecify.annotations.Nullable;
 
 import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
@@ -44,8 +43,12 @@ record Channels(DatabasePool pool, String table, boolean hasTrigger) {
             """;
 
     static Channels of(InvoiceTable table, DatabasePool pool) throws SQLException {
-Jdbc.Reader<Channels> reader = row -> row.next() ? new Channels(pool, row.getString(1), row.getBoolean(2)) : new Channels(pool, table.name(), false);
-return pool.lend(connection -> Jdbc.query(connection, LOOKUP, reader, DUE, table.name()));
+        Jdbc.Reader<Channels> reader =
+                row ->
+                        row.next()
+                                ? new Channels(pool, row.getString(1), row.getBoolean(2))
+                                : new Channels(pool, table.name(), false);
+        return pool.lend(connection -> Jdbc.query(connection, LOOKUP, reader, DUE, table.name()));
     }
 
     /** Returns the id in a payload of {@link #DUE}; null if the payload is about another table. */

@@ -11,8 +11,6 @@ import io.nextval.sql.model.SequenceDefinition;
 import org.jspecify.annotations.Nullable;
 
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -189,6 +187,6 @@ final class CounterCheck {
     }
 
     private static boolean hasDrawn(Connection cluster, SequenceName sequence) throws SQLException {
-return Jdbc.hasRow(cluster, ANY_DRAW, sequence.schema(), sequence.name());
+        return Jdbc.hasRow(cluster, ANY_DRAW, sequence.schema(), sequence.name());
     }
 }

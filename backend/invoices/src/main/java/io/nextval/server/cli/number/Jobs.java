@@ -1,8 +1,8 @@
 package io.nextval.server.cli.number;
 
-import io.nextval.jdbc.queries.Jdbc;
 import static java.util.Objects.requireNonNull;
 
+import io.nextval.jdbc.queries.Jdbc;
 import io.nextval.numbering.ledger.Ledger;
 import io.nextval.numbering.numberer.Backlog.Summary;
 import io.nextval.numbering.numberer.Numberer;
@@ -18,9 +18,7 @@ import io.nextval.server.config.StartupException;
 import io.nextval.sql.model.SequenceDefinition;
 
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -150,7 +148,7 @@ public record Jobs(Resources resources, Duration patience, Streams streams) {
         CounterCheck counters = resources.counterCheck(table);
         String behind = counters.behind(table);
         if (behind != null) {
-            throw new StartupException(StartupException.EXIT_USAGE, behind);
+            throw StartupException.usage(behind);
         }
         Summary rest = SingleRun.rest(table, running.numberer);
         boolean isComplete =
@@ -235,7 +233,10 @@ public record Jobs(Resources resources, Duration patience, Streams streams) {
                                 description.when());
         long drafts;
         try {
-            drafts = resources.pool(table).lend(connection -> Jdbc.one(connection, sql, row -> row.getLong(1)));
+            drafts =
+                    resources
+                            .pool(table)
+                            .lend(connection -> Jdbc.one(connection, sql, row -> row.getLong(1)));
         } catch (SQLException e) {
             throw CheckedTable.failure(table, e);
         }
@@ -297,8 +298,7 @@ public record Jobs(Resources resources, Duration patience, Streams streams) {
             problem = name + " needs the date of each document; name its column with date-column";
         }
         if (problem != null) {
-            throw new StartupException(
-                    StartupException.EXIT_USAGE, "cannot number " + table + ": " + problem);
+            throw StartupException.usage("cannot number " + table + ": " + problem);
         }
     }
 

@@ -1,8 +1,8 @@
 package io.nextval.server.cli.number;
 
-import io.nextval.jdbc.queries.Jdbc;
 import static java.util.Objects.requireNonNull;
 
+import io.nextval.jdbc.queries.Jdbc;
 import io.nextval.numbering.Batches;
 import io.nextval.numbering.sql.SqlTable;
 import io.nextval.numbering.sql.catalog.Triggers;

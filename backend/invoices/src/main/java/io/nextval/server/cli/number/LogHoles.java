@@ -1,16 +1,14 @@
 package io.nextval.server.cli.number;
 
-import io.nextval.jdbc.queries.Jdbc;
 import static java.util.Objects.requireNonNull;
 
+import io.nextval.jdbc.queries.Jdbc;
 import io.nextval.numbering.RowKey;
 import io.nextval.numbering.SequenceName;
 
 import org.jspecify.annotations.Nullable;
 
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -188,6 +186,17 @@ final class LogHoles {
     }
 
     private List<Entry> accounts(String condition) throws SQLException {
-return Jdbc.list(cluster, ACCOUNTS + condition, row -> new Entry(new Span(row.getLong(1), row.getLong(2)), row.getString(3), RowKey.uuidOf(Objects.toString(row.getString(4), "")), row.getString(5), row.getString(6)), sequence.schema(), sequence.name());
+        return Jdbc.list(
+                cluster,
+                ACCOUNTS + condition,
+                row ->
+                        new Entry(
+                                new Span(row.getLong(1), row.getLong(2)),
+                                row.getString(3),
+                                RowKey.uuidOf(Objects.toString(row.getString(4), "")),
+                                row.getString(5),
+                                row.getString(6)),
+                sequence.schema(),
+                sequence.name());
     }
 }

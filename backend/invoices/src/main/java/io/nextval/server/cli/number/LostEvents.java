@@ -119,7 +119,7 @@ public final class LostEvents {
     }
 
     private static StartupException usage(String problem) {
-        return new StartupException(StartupException.EXIT_USAGE, "--void-lost " + problem);
+        return StartupException.usage("--void-lost " + problem);
     }
 
     private void connect() {

@@ -11,8 +11,6 @@ import io.nextval.server.cli.tables.InvoiceTable;
 import io.nextval.server.config.StartupException;
 
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -80,7 +78,10 @@ record Rehearsal(
                             "nextval.series WHERE sequence_schema = ? AND sequence_name = ?",
                             "nextval.sequence_usage WHERE \"schema\" = ? AND name = ?")) {
                 String sql = "SELECT 1 FROM " + source + " AND forgotten_up_to IS NOT NULL LIMIT 1";
-if (Jdbc.hasRow(connection, sql, rows.sequence().schema(), rows.sequence().name())) { return true; }
+                if (Jdbc.hasRow(
+                        connection, sql, rows.sequence().schema(), rows.sequence().name())) {
+                    return true;
+                }
             }
             return false;
         }

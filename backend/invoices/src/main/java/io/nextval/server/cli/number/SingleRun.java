@@ -53,8 +53,7 @@ final class SingleRun {
     static Summary rest(InvoiceTable table, Numberer numberer) {
         Summary summary = numberer.summary();
         if (summary.error() != null) {
-            throw new StartupException(
-                    StartupException.EXIT_USAGE, Resources.about(table, summary.error()));
+            throw StartupException.usage(Resources.about(table, summary.error()));
         }
         return summary;
     }

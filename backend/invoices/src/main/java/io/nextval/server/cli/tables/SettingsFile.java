@@ -81,8 +81,7 @@ public record SettingsFile(String kind, String purpose, String example, List<Str
 
     List<Line> parse(String text, Path file) {
         if (text.length() > CHARS_MAX) {
-            throw new StartupException(
-                    StartupException.EXIT_USAGE,
+            throw StartupException.usage(
                     file + " has more than " + CHARS_MAX + " characters; " + purpose);
         }
         List<Begun> settings = new ArrayList<>();
@@ -183,6 +182,6 @@ public record SettingsFile(String kind, String purpose, String example, List<Str
     }
 
     private static StartupException refusal(String place, String message) {
-        return new StartupException(StartupException.EXIT_USAGE, place + ": " + message);
+        return StartupException.usage(place + ": " + message);
     }
 }

@@ -220,7 +220,6 @@ public record TableSettings(Map<TableKey, String> values, @Nullable Path file) {
     }
 
     private StartupException usage(String message) {
-        return new StartupException(
-                StartupException.EXIT_USAGE, file == null ? message : file + ": " + message);
+        return StartupException.usage(file == null ? message : file + ": " + message);
     }
 }

@@ -27,8 +27,7 @@ public sealed interface NodeRemovalPlan {
             int replicas,
             Set<String> heard,
             List<Group> groups,
-            int wantedGroups) {
-    }
+            int wantedGroups) {}
 
     /**
      * One group.

@@ -1,6 +1,7 @@
 package io.nextval.server.query.view;
 
 import static io.nextval.server.query.view.CatalogRows.row;
+
 import io.nextval.server.command.value.Privileges;
 import io.nextval.server.query.run.CatalogState;
 import io.nextval.server.query.run.Execution;

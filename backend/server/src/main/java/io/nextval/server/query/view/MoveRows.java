@@ -1,6 +1,7 @@
 package io.nextval.server.query.view;
 
 import static io.nextval.server.query.view.CatalogRows.row;
+
 import io.nextval.server.cluster.MoveProgress;
 import io.nextval.server.command.value.Task;
 import io.nextval.server.state.GroupState;

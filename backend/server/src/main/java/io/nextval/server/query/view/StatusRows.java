@@ -1,6 +1,7 @@
 package io.nextval.server.query.view;
 
 import static io.nextval.server.query.view.CatalogRows.row;
+
 import io.nextval.server.instruments.ClientActivity;
 import io.nextval.server.instruments.Events.Event;
 import io.nextval.server.query.run.Actor;

@@ -21,5 +21,4 @@ public record LoginConnection(
         boolean tls,
         byte @Nullable [] binding,
         @Nullable String certificateName,
-        boolean node) {
-}
+        boolean node) {}

@@ -163,7 +163,8 @@ class NodeRemovalPlanTest {
                         calm.nodes(),
                         calm.replicas(),
                         calm.heard(),
-                        List.of(calm.groups().get(0), new Group(1, unsettled, "n1")), 1);
+                        List.of(calm.groups().get(0), new Group(1, unsettled, "n1")),
+                        1);
 
         assertThat(planText("n3", busy))
                 .isEqualTo(

@@ -151,7 +151,8 @@ final class PasswordLoginsTest {
             waiting.add(logins.check(HERE, "user" + i, "secret"));
         }
         assertBusy(logins.check(HERE, "anna", "secret"));
-        LoginConnection elsewhere = new LoginConnection("10.0.0.2", "10.0.0.2:5", true, null, null, false);
+        LoginConnection elsewhere =
+                new LoginConnection("10.0.0.2", "10.0.0.2:5", true, null, null, false);
         waiting.add(logins.check(elsewhere, "anna", "secret"));
         later.complete(null);
         assertThat(waiting).allSatisfy(login -> assertThat(login.join().userId()).isEqualTo(7));
@@ -188,7 +189,8 @@ final class PasswordLoginsTest {
     }
 
     private static LoginConnection from(int host) {
-        return new LoginConnection("10.0.1." + host, "10.0.1." + host + ":5", true, null, null, false);
+        return new LoginConnection(
+                "10.0.1." + host, "10.0.1." + host + ":5", true, null, null, false);
     }
 
     private void assertWrong(CompletableFuture<SessionUser> login) {

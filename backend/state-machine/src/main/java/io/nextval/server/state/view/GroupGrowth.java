@@ -8,5 +8,4 @@ import java.util.List;
  * @param sequences those that are refused, closest to a quota, or largest in a year; a few of each
  * @param otherBytesPerDay the growth of all other sequences together
  */
-public record GroupGrowth(List<SequenceGrowth> sequences, double otherBytesPerDay) {
-}
+public record GroupGrowth(List<SequenceGrowth> sequences, double otherBytesPerDay) {}

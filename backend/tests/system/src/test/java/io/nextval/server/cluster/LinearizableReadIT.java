@@ -1,8 +1,8 @@
 package io.nextval.server.cluster;
 
-import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.nextval.server.command.CreateSchemaCommand;
 import io.nextval.server.consensus.proposal.GroupUnavailableException;
@@ -44,8 +44,10 @@ class LinearizableReadIT {
                 List<SchemaInfo> seen =
                         asked.replicas().get(CATALOG).read(GroupState::schemas).join();
 
-                assertThat(seen).extracting(SchemaInfo::name, SchemaInfo::id).contains(tuple(name, i + 1L));
-assertThat(asked.schemas()).containsAll(seen);
+                assertThat(seen)
+                        .extracting(SchemaInfo::name, SchemaInfo::id)
+                        .contains(tuple(name, i + 1L));
+                assertThat(asked.schemas()).containsAll(seen);
             }
         }
     }

@@ -1,7 +1,5 @@
 package io.nextval.server.node;
 
-import io.nextval.server.instruments.DurationHistogram;
-import java.util.Arrays;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -9,6 +7,7 @@ import io.nextval.server.config.HostPort;
 import io.nextval.server.config.NodeConfig;
 import io.nextval.server.instruments.CallKind;
 import io.nextval.server.instruments.CallOutcome;
+import io.nextval.server.instruments.DurationHistogram;
 import io.nextval.server.instruments.Meters;
 import io.nextval.server.instruments.Sample;
 import io.nextval.testkit.Sql;
@@ -23,6 +22,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 
@@ -52,7 +52,8 @@ class MetersIT {
                 await().until(() -> latencyNanos(before, meters.sample(), 0.5) > 0);
                 Sample after = meters.sample();
                 assertThat(after.numbers() - before.numbers()).isEqualTo(DRAWN);
-                assertThat(latencyNanos(before, after, 0.99)).isGreaterThanOrEqualTo(latencyNanos(before, after, 0.5));
+                assertThat(latencyNanos(before, after, 0.99))
+                        .isGreaterThanOrEqualTo(latencyNanos(before, after, 0.5));
                 statement.execute("SELECT setval('s', 1000)");
                 assertThat(meters.sample().numbers()).isEqualTo(after.numbers());
                 statement.execute("SELECT nextval('c')");

@@ -66,7 +66,7 @@ final class Listing {
     }
 
     static StartupException refusal(String message) {
-        return new StartupException(StartupException.EXIT_USAGE, message);
+        return StartupException.usage(message);
     }
 
     /** The refusal of two migrations that the tool cannot order. */

@@ -145,8 +145,7 @@ public record Dump(Dialect dialect, List<Found> found) {
     private static Dialect recognise(String beginning, String name) {
         List<Dialect> dialects = Dialect.of(beginning);
         if (dialects.size() > 1) {
-            throw new StartupException(
-                    StartupException.EXIT_USAGE,
+            throw StartupException.usage(
                     name
                             + " may be from "
                             + dialects.stream()

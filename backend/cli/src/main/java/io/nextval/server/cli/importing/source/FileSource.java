@@ -37,8 +37,7 @@ public final class FileSource {
                 dump.found().stream()
                         .filter(found -> !found.isUnreadPart())
                         .forEach(found -> known.add(found.schema()));
-                throw new StartupException(
-                        StartupException.EXIT_USAGE,
+                throw StartupException.usage(
                         "the file has no sequences in a schema '"
                                 + schema
                                 + "'; it has sequences in "

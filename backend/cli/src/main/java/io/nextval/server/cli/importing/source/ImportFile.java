@@ -48,8 +48,7 @@ public record ImportFile(Path path, @Nullable Charset encoding, @Nullable Dialec
             problem = Files.isReadable(path) ? "" : "cannot be read";
         }
         if (!problem.isEmpty()) {
-            throw new StartupException(
-                    StartupException.EXIT_USAGE,
+            throw StartupException.usage(
                     "the file "
                             + (Files.exists(path) ? path : ShownUrl.orPath(from))
                             + " "

@@ -8,7 +8,6 @@ import org.jspecify.annotations.Nullable;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.List;
 import java.util.Locale;
 
@@ -53,7 +52,7 @@ public final class Source {
                 yield new Source(connection, new H2Catalog(), "\"");
             }
             default ->
-                    throw usage(
+                    throw StartupException.usage(
                             "cannot import from "
                                     + product
                                     + "; the supported databases are PostgreSQL, MariaDB, MySQL,"
@@ -63,7 +62,7 @@ public final class Source {
 
     private static void atLeast(String product, int version, int least) {
         if (version < least) {
-            throw usage(
+            throw StartupException.usage(
                     "cannot import from "
                             + product
                             + " "
@@ -119,7 +118,8 @@ public final class Source {
         for (String name : schemas) {
             String schema = through.schema(reader, name);
             if (schema == null) {
-                throw usage("the source has no schema '" + name + "' that this user can see");
+                throw StartupException.usage(
+                        "the source has no schema '" + name + "' that this user can see");
             }
             through.read(reader, schema);
         }
@@ -155,12 +155,9 @@ public final class Source {
         boolean catalogs = catalog instanceof MySqlCatalog;
         @Nullable String schema = catalogs ? connection.getCatalog() : connection.getSchema();
         if (schema == null || schema.isEmpty()) {
-            throw usage("the connection to the source has no schema; specify one with --schema");
+            throw StartupException.usage(
+                    "the connection to the source has no schema; specify one with --schema");
         }
         return schema;
-    }
-
-    private static StartupException usage(String message) {
-        return new StartupException(StartupException.EXIT_USAGE, message);
     }
 }

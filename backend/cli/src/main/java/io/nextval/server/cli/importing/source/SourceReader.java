@@ -1,7 +1,6 @@
 package io.nextval.server.cli.importing.source;
 
 import io.nextval.jdbc.queries.Jdbc;
-import java.util.Arrays;
 import io.nextval.rules.SqlQuotes;
 import io.nextval.sql.error.SqlState;
 
@@ -17,6 +16,7 @@ import java.sql.SQLWarning;
 import java.sql.Savepoint;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -167,7 +167,7 @@ public final class SourceReader {
 
     /** Executes a statement that changes a session setting. */
     void execute(String sql) throws SQLException {
-Jdbc.execute(connection, sql);
+        Jdbc.execute(connection, sql);
     }
 
     /** The greatest value of a column, or the least one if the sequence counts down. */

@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.OffsetDateTime;
@@ -109,8 +108,10 @@ public final class AccountPages {
 
     /** Read before the accounts, so that it lies before the first of them. */
     private @Nullable Long forgotten(QualifiedName name) throws SQLException {
-String sql = "SELECT forgotten_up_to FROM nextval.sequence_usage WHERE schema = ? AND name = ?";
-return Jdbc.first(cluster, sql, row -> row.getObject(1, Long.class), schema(name), name.name());
+        String sql =
+                "SELECT forgotten_up_to FROM nextval.sequence_usage WHERE schema = ? AND name = ?";
+        return Jdbc.first(
+                cluster, sql, row -> row.getObject(1, Long.class), schema(name), name.name());
     }
 
     private static AccountEntry entry(ResultSet row, long increment) throws SQLException {

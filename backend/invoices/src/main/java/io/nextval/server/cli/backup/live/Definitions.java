@@ -12,7 +12,6 @@ import io.nextval.sql.statement.CreateSequence;
 import org.jspecify.annotations.Nullable;
 
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -57,7 +56,15 @@ public final class Definitions {
         if (!create.options().numbering().scrambles()) {
             return create;
         }
-        try { Secret secret = Jdbc.one(cluster, "SELECT secret_of(?)", row -> new Secret(Objects.requireNonNullElse(row.getString(1), "")), create.name().toSql()); return new CreateSequence(create.name(), false, create.options().withSecrets(secret, Secret.NONE));
+        try {
+            Secret secret =
+                    Jdbc.one(
+                            cluster,
+                            "SELECT secret_of(?)",
+                            row -> new Secret(Objects.requireNonNullElse(row.getString(1), "")),
+                            create.name().toSql());
+            return new CreateSequence(
+                    create.name(), false, create.options().withSecrets(secret, Secret.NONE));
         } catch (SQLException e) {
             if (SqlState.INSUFFICIENT_PRIVILEGE.equals(e.getSQLState())) {
                 return create;

@@ -1,7 +1,6 @@
 package io.nextval.server.cli.backup.live;
 
 import io.nextval.jdbc.queries.Jdbc;
-import java.util.Arrays;
 import io.nextval.server.cli.backup.position.Rate;
 import io.nextval.server.cli.backup.position.RateNote;
 import io.nextval.sql.Parser;
@@ -15,11 +14,11 @@ import io.nextval.sql.statement.CommentOnSequence;
 import org.jspecify.annotations.Nullable;
 
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -179,9 +178,13 @@ public final class DumpPages {
     }
 
     /** The rows of a query whose last parameter is a LIMIT. */
-    public <T> List<T> page(String sql, Jdbc.Reader<T> reader, Object... after) throws SQLException {
+    public <T> List<T> page(String sql, Jdbc.Reader<T> reader, Object... after)
+            throws SQLException {
         Object[] values = Arrays.copyOf(after, after.length + 1);
-while (true) { values[after.length] = rowsMax; try { return Jdbc.list(cluster, sql, reader, values);
+        while (true) {
+            values[after.length] = rowsMax;
+            try {
+                return Jdbc.list(cluster, sql, reader, values);
             } catch (SQLException e) {
                 if (!SqlState.PROGRAM_LIMIT.equals(e.getSQLState()) || rowsMax == 1) {
                     throw e;

@@ -13,9 +13,7 @@ import io.nextval.sql.statement.AdvanceCounters;
 
 import java.io.IOException;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
 
@@ -63,6 +61,11 @@ public record LiveSequence(Connection cluster, QualifiedName name, SequenceDefin
 
     /** The position of a sequence without counters. */
     public AdvanceCounters.Position ownPosition() throws SQLException {
-return Jdbc.one(cluster, "SELECT last_value, is_called FROM " + name.toSql(), row -> new AdvanceCounters.Position("", Days.NONE, row.getLong(1), row.getBoolean(2)));
+        return Jdbc.one(
+                cluster,
+                "SELECT last_value, is_called FROM " + name.toSql(),
+                row ->
+                        new AdvanceCounters.Position(
+                                "", Days.NONE, row.getLong(1), row.getBoolean(2)));
     }
 }

@@ -284,8 +284,7 @@ public record MarginRule(
     public void requireKnown(Predicate<QualifiedName> exists, String place) {
         for (QualifiedName name : chosenFor.keySet()) {
             if (!name.equals(NUMBERS) && !exists.test(name)) {
-                throw new StartupException(
-                        StartupException.EXIT_USAGE,
+                throw StartupException.usage(
                         "bad value for --margin: "
                                 + place
                                 + " has no sequence "

@@ -49,8 +49,7 @@ public record ExportStates(Map<String, Account.State> mapped) {
                     || pair.indexOf('=') < at
                     || mapped.computeIfAbsent(word(pair.substring(0, at)), first -> state)
                             != state) {
-                throw new StartupException(
-                        StartupException.EXIT_USAGE,
+                throw StartupException.usage(
                         "bad value "
                                 + LogText.quoted(pair)
                                 + " for --states; map each state once to settled, open or void, as in --states Paid=settled,Voided=void. The option applies to all sequences, and takes no SEQUENCE=");

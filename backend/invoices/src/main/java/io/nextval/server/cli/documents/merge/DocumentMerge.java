@@ -94,8 +94,7 @@ public final class DocumentMerge implements RecordSink, Closeable {
             QualifiedName name, SequenceDefinition definition, Purpose purpose, String reason) {
         this.moves = purpose == Purpose.RESTORE;
         if (definition.cycle() && moves) {
-            throw new StartupException(
-                    StartupException.EXIT_USAGE,
+            throw StartupException.usage(
                     "sequence "
                             + name.toSql()
                             + " has CYCLE, so its documents do not show where it continues; omit its --documents");

@@ -95,8 +95,7 @@ public final class DescribedTable implements DocumentSource {
             problem = LogGuard.undecided(table, triggers, product);
         }
         if (problem != null) {
-            throw new StartupException(
-                    StartupException.EXIT_USAGE, "cannot use " + table + ": " + problem);
+            throw StartupException.usage("cannot use " + table + ": " + problem);
         }
     }
 

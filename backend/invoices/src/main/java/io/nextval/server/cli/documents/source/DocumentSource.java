@@ -50,8 +50,7 @@ public interface DocumentSource {
         @Override
         public void readInto(SourceRows table) throws IOException {
             if (!Files.isReadable(path) || Files.isDirectory(path)) {
-                throw new StartupException(
-                        StartupException.EXIT_USAGE,
+                throw StartupException.usage(
                         "cannot read the file "
                                 + ShownUrl.orPath(path.toString())
                                 + "; give a CSV or .xlsx file, or a JDBC URL and --query");

@@ -63,8 +63,7 @@ public record DocumentSources(Map<QualifiedName, Given> bySequence) {
     public void requireKnown(Predicate<QualifiedName> known, String place, String ifRenamed) {
         for (QualifiedName name : bySequence.keySet()) {
             if (!known.test(name)) {
-                throw new StartupException(
-                        StartupException.EXIT_USAGE,
+                throw StartupException.usage(
                         place
                                 + " has no sequence "
                                 + name.toSql()

@@ -88,8 +88,7 @@ public record PositionSources(
         if (mayBeLog
                 && !documents.of(name).sources().stream()
                         .allMatch(DescribedTable.class::isInstance)) {
-            throw new StartupException(
-                    StartupException.EXIT_USAGE,
+            throw StartupException.usage(
                     "sequence %s is summarized within a day, so it may be an event log whose newest events are deleted. Give its tables with --table-file"
                             .formatted(name.toSql()));
         }
@@ -126,8 +125,7 @@ public record PositionSources(
         }
         for (QualifiedName name : documents.bySequence().keySet()) {
             if (idsOf(name) != null) {
-                throw new StartupException(
-                        StartupException.EXIT_USAGE,
+                throw StartupException.usage(
                         "sequence "
                                 + name.toSql()
                                 + " has both documents and id columns; give only one of them, and exclude it from a pattern of the id file");

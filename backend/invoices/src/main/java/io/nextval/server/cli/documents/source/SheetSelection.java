@@ -27,8 +27,7 @@ public record SheetSelection(String name, List<String> all) {
             return sources;
         } else if (sheets.stream().map(name -> name.toLowerCase(Locale.ROOT)).distinct().count()
                 < sheets.size()) {
-            throw new StartupException(
-                    StartupException.EXIT_USAGE, "--sheet names a sheet twice; name each one once");
+            throw StartupException.usage("--sheet names a sheet twice; name each one once");
         }
         List<DocumentSource> selected = new ArrayList<>();
         for (DocumentSource source : sources) {
@@ -45,8 +44,7 @@ public record SheetSelection(String name, List<String> all) {
             }
         }
         if (selected.equals(sources)) {
-            throw new StartupException(
-                    StartupException.EXIT_USAGE,
+            throw StartupException.usage(
                     "--sheet applies only to documents in an .xlsx file; omit it, or write --sheet SEQUENCE=NAME for the sequence that has such a file");
         }
         return selected;

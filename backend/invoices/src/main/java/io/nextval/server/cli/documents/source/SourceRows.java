@@ -448,8 +448,7 @@ public final class SourceRows implements Closeable {
     }
 
     private StartupException wrong(String where, BadCell problem) {
-        return new StartupException(
-                StartupException.EXIT_USAGE,
+        return StartupException.usage(
                 where
                         + ": "
                         + problem.getMessage()

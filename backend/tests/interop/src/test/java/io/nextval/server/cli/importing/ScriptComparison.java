@@ -171,7 +171,10 @@ abstract class ScriptComparison {
         Dump dump =
                 Dump.read(
                         new ByteArrayInputStream(script.getBytes(StandardCharsets.UTF_8)),
-                        "script.sql", null, dialect, true);
+                        "script.sql",
+                        null,
+                        dialect,
+                        true);
         Map<String, Finding> file = new LinkedHashMap<>();
         new FileSource(dump, ALL)
                 .read(List.of())
