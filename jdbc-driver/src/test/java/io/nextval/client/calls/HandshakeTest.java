@@ -8,6 +8,7 @@ import io.nextval.client.calls.ScriptedNode.Raw;
 import io.nextval.client.calls.ScriptedNode.Say;
 import io.nextval.client.settings.ClientSettings;
 import io.nextval.client.settings.Endpoint;
+import io.nextval.client.settings.PlainSettings;
 import io.nextval.wire.Goodbye;
 import io.nextval.wire.Pong;
 
@@ -104,14 +105,7 @@ class HandshakeTest {
     @Test
     void reportsAnUnknownHost() {
         ClientSettings settings =
-                new ClientSettings(
-                        List.of(new Endpoint("no-such-host.invalid", 1)),
-                        null,
-                        "",
-                        "",
-                        500,
-                        400,
-                        true);
+                PlainSettings.of(List.of(new Endpoint("no-such-host.invalid", 1)), "", 500, 400);
         assertThatThrownBy(
                         () ->
                                 new Client(settings)

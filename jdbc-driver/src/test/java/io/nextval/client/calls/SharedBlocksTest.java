@@ -14,6 +14,7 @@ import io.nextval.client.settings.ChannelBindingMode;
 import io.nextval.client.settings.ClientSettings;
 import io.nextval.client.settings.Endpoint;
 import io.nextval.client.settings.Password;
+import io.nextval.client.settings.PlainSettings;
 import io.nextval.client.tls.TlsSettings;
 import io.nextval.client.tls.TlsSettings.Mode;
 import io.nextval.wire.SequenceRef;
@@ -61,14 +62,8 @@ class SharedBlocksTest {
     private SharedBlocks blocks(ScriptedNode node, String host, String user, int answerMillis)
             throws ClientException {
         return blocks(
-                new ClientSettings(
-                        List.of(new Endpoint(host, node.port())),
-                        null,
-                        user,
-                        "",
-                        2_000,
-                        answerMillis,
-                        true));
+                PlainSettings.of(
+                        List.of(new Endpoint(host, node.port())), user, 2_000, answerMillis));
     }
 
     private SharedBlocks blocks(ClientSettings settings) throws ClientException {

@@ -40,40 +40,6 @@ public record ReportedAccount(
     private static final Set<String> DEFAULT_REASONS =
             Set.of("advance", "ADVANCE COUNTERS", "setval", "RESTART");
 
-    /** An account that is not a summarized range. */
-    public ReportedAccount(
-            String series,
-            int period,
-            long number,
-            long last,
-            long count,
-            Account.State state,
-            String key,
-            String code,
-            int day,
-            String drawnBy,
-            long drawnMillis,
-            String endedBy,
-            long endedMillis,
-            String reason) {
-        this(
-                series,
-                period,
-                number,
-                last,
-                count,
-                state,
-                key,
-                code,
-                day,
-                drawnBy,
-                drawnMillis,
-                endedBy,
-                endedMillis,
-                reason,
-                null);
-    }
-
     /**
      * Describes an account of a counter.
      *

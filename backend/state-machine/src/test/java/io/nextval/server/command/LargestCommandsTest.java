@@ -215,6 +215,7 @@ class LargestCommandsTest {
                                         "restored",
                                         new AccountBatch(
                                                         false,
+                                                        CounterChoice.NONE,
                                                         list(
                                                                 n,
                                                                 i ->
@@ -266,6 +267,7 @@ class LargestCommandsTest {
         List<String> packed =
                 new AccountBatch(
                                 false,
+                                CounterChoice.NONE,
                                 list(
                                         6,
                                         i ->

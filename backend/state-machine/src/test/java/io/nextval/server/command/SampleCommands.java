@@ -64,7 +64,10 @@ final class SampleCommands {
                         ticket,
                         "public",
                         "bills",
-                        new AccountBatch(false, List.of(AccountEntry.stored(1, "ä")))
+                        new AccountBatch(
+                                        false,
+                                        CounterChoice.NONE,
+                                        List.of(AccountEntry.stored(1, "ä")))
                                 .pack()
                                 .get(0)));
         all.addAll(counters());
@@ -88,7 +91,7 @@ final class SampleCommands {
                         ticket,
                         "public",
                         "bills",
-                        new AccountBatch(false, List.of(range)).pack().get(0)));
+                        new AccountBatch(false, CounterChoice.NONE, List.of(range)).pack().get(0)));
         for (EndDocumentsCommand.By by : EndDocumentsCommand.By.values()) {
             all.add(
                     new EndDocumentsCommand(

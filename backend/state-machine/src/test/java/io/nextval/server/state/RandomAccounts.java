@@ -8,6 +8,7 @@ import io.nextval.server.command.RestoreAccountsCommand;
 import io.nextval.server.command.SetQuotaCommand;
 import io.nextval.server.command.value.AccountBatch;
 import io.nextval.server.command.value.AccountEntry;
+import io.nextval.server.command.value.CounterChoice;
 import io.nextval.sql.model.DataType;
 import io.nextval.sql.model.SequenceDefinition;
 import io.nextval.wire.Ticket;
@@ -65,7 +66,10 @@ final class RandomAccounts {
                             ticket,
                             schema,
                             name,
-                            new AccountBatch(random.nextInt(5) == 0, entries(random))
+                            new AccountBatch(
+                                            random.nextInt(5) == 0,
+                                            CounterChoice.NONE,
+                                            entries(random))
                                     .pack()
                                     .get(0));
         };

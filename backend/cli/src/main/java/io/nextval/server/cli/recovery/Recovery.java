@@ -41,25 +41,13 @@ public final class Recovery {
     private final Map<Integer, Written> lastWritten = new TreeMap<>();
 
     /**
-     * Reads all groups, and advances their sequences.
+     * Reads all groups, applies the changes, and advances the sequences. A sequence with documents
+     * continues directly after them.
      *
      * @param node the node whose directory becomes that of the new cluster
      * @param retired the other survivors, or copies of their directories; only read
-     * @param margin how many numbers of each sequence may be missing from these nodes' logs
      * @throws StartupException if a directory is damaged, not retired, or of another cluster, or if
      *     none has the state of some slot
-     */
-    public Recovery(StoppedNode node, List<StoppedNode> retired, long margin) {
-        this(
-                node,
-                retired,
-                new PositionSources(DocumentSources.NONE, null, MarginRule.exactly(margin)),
-                new SequenceChanges());
-    }
-
-    /**
-     * Like the other constructor, but it first applies the changes, and a sequence with documents
-     * continues directly after them.
      */
     public Recovery(
             StoppedNode node,

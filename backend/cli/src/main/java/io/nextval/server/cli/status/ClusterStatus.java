@@ -40,29 +40,6 @@ public record ClusterStatus(
         problems = List.copyOf(problems);
     }
 
-    /** Creates a status without slot moves or actions. */
-    public ClusterStatus(
-            String cluster,
-            String seenBy,
-            List<Node> nodes,
-            List<Group> groups,
-            List<Long> history,
-            List<Ending> endings,
-            List<Event> events,
-            List<Problem> problems) {
-        this(
-                cluster,
-                seenBy,
-                nodes,
-                groups,
-                history,
-                endings,
-                events,
-                problems,
-                Moves.NONE,
-                PlannerStatus.NONE);
-    }
-
     /** Returns a copy with these nearly exhausted sequences, and with their problems added. */
     public ClusterStatus with(List<Ending> found) {
         List<Problem> all = new ArrayList<>(problems);
@@ -124,18 +101,6 @@ public record ClusterStatus(
             @Nullable Long behind,
             @Nullable Activity activity,
             String unreachable) {
-        /** A node as another node reports it. */
-        public Node(
-                String id,
-                String address,
-                String silence,
-                String zone,
-                boolean learner,
-                boolean leaving,
-                @Nullable Long behind,
-                @Nullable Activity activity) {
-            this(id, address, silence, zone, learner, leaving, behind, activity, "");
-        }
 
         /** Whether it has sent its own status, instead of just having been heard recently. */
         boolean reports() {

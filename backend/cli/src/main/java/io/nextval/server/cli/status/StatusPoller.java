@@ -7,9 +7,11 @@ import io.nextval.server.cli.connect.NodeProbe;
 import io.nextval.server.cli.connect.ProbeSettings;
 import io.nextval.server.cli.connect.Target;
 import io.nextval.server.cli.status.ClusterStatus.Ending;
+import io.nextval.server.cli.status.ClusterStatus.Moves;
 import io.nextval.server.cli.status.ClusterStatus.Problem;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.StartupException;
+import io.nextval.server.status.PlannerStatus;
 import io.nextval.server.threads.DaemonThreads;
 
 import org.jspecify.annotations.Nullable;
@@ -201,7 +203,9 @@ public final class StatusPoller implements AutoCloseable {
                     List.of(),
                     List.of(),
                     List.of(),
-                    List.of(unreachable));
+                    List.of(unreachable),
+                    Moves.NONE,
+                    PlannerStatus.NONE);
         }
     }
 

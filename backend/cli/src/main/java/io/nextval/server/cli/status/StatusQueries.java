@@ -174,7 +174,8 @@ public final class StatusQueries {
                                     "learner".equals(r.getString("role")),
                                     r.getBoolean("leaving"),
                                     number(r, "behind"),
-                                    activities.get(id)));
+                                    activities.get(id),
+                                    ""));
                 });
         return nodes;
     }

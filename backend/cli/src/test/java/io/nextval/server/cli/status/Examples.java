@@ -1,11 +1,15 @@
 package io.nextval.server.cli.status;
 
 import io.nextval.server.cli.status.ClusterStatus.Activity;
+import io.nextval.server.cli.status.ClusterStatus.Ending;
+import io.nextval.server.cli.status.ClusterStatus.Event;
 import io.nextval.server.cli.status.ClusterStatus.Group;
 import io.nextval.server.cli.status.ClusterStatus.Member;
+import io.nextval.server.cli.status.ClusterStatus.Moves;
 import io.nextval.server.cli.status.ClusterStatus.Node;
 import io.nextval.server.cli.status.ClusterStatus.Problem;
 import io.nextval.server.cli.status.ClusterStatus.Rates;
+import io.nextval.server.status.PlannerStatus;
 
 import org.jspecify.annotations.Nullable;
 
@@ -39,16 +43,17 @@ final class Examples {
                         1L << 41,
                         Instant.ofEpochSecond(1 << 30),
                         id.equals("n1") ? null : new BigDecimal("80.250"));
-        return new Node(id, address(id), "", zone, false, false, 0L, activity);
+        return new Node(id, address(id), "", zone, false, false, 0L, activity, "");
     }
 
     static Node silent(String id) {
-        return new Node(id, address(id), "Connection refused", "west", false, false, null, null);
+        return new Node(
+                id, address(id), "Connection refused", "west", false, false, null, null, "");
     }
 
     static Node learner(String id, long behind, boolean leaving) {
         Activity activity = new Activity("0.1.0", null, null, null, null, null, null);
-        return new Node(id, address(id), "", "", true, leaving, behind, activity);
+        return new Node(id, address(id), "", "", true, leaving, behind, activity, "");
     }
 
     private static String address(String id) {
@@ -74,7 +79,7 @@ final class Examples {
         Member third = member("n3", "member", 3);
         Member down = new Member("n2", "member", null, null);
         Member learns = member("n4", "learner", 48_211);
-        return new ClusterStatus(
+        return withoutMoves(
                 CLUSTER,
                 "n1",
                 List.of(
@@ -97,6 +102,29 @@ final class Examples {
     }
 
     /** Five minutes of rising throughput. */
+    /** Creates a status without slot moves or actions. */
+    static ClusterStatus withoutMoves(
+            String cluster,
+            String seenBy,
+            List<Node> nodes,
+            List<Group> groups,
+            List<Long> history,
+            List<Ending> endings,
+            List<Event> events,
+            List<Problem> problems) {
+        return new ClusterStatus(
+                cluster,
+                seenBy,
+                nodes,
+                groups,
+                history,
+                endings,
+                events,
+                problems,
+                Moves.NONE,
+                PlannerStatus.NONE);
+    }
+
     static List<Long> ticks() {
         List<Long> ticks = new ArrayList<>();
         for (long i = 300; i > 0; i--) {

@@ -53,7 +53,7 @@ class ScreenTextTest {
             many.add(new Problem("node_behind", "node n" + i, "node n" + i + " is slow", "look"));
         }
         ClusterStatus ill =
-                new ClusterStatus(
+                Examples.withoutMoves(
                         one.cluster(),
                         "n1",
                         one.nodes(),
@@ -73,7 +73,7 @@ class ScreenTextTest {
     void reportsAHealthyAndAnUnreachableCluster() {
         ClusterStatus one = Examples.limping();
         ClusterStatus well =
-                new ClusterStatus(
+                Examples.withoutMoves(
                         one.cluster(),
                         "n1",
                         one.nodes(),
@@ -86,7 +86,7 @@ class ScreenTextTest {
 
         Problem silence = new Problem("no_answer", "the cluster", "no node answers", "");
         ClusterStatus gone =
-                new ClusterStatus(
+                Examples.withoutMoves(
                         "",
                         "",
                         List.of(),

@@ -55,7 +55,7 @@ class StatusTextTest {
     void showsWhatOlderNodesReport() {
         Member only = new Member("n1", "leader", null, null);
         ClusterStatus older =
-                new ClusterStatus(
+                Examples.withoutMoves(
                         Examples.CLUSTER,
                         "n1",
                         List.of(Examples.learner("n1", 7, true), Examples.learner("n2", 7, false)),
@@ -88,7 +88,7 @@ class StatusTextTest {
 
     private static ClusterStatus withProblems(Problem... problems) {
         ClusterStatus one = Examples.limping();
-        return new ClusterStatus(
+        return Examples.withoutMoves(
                 one.cluster(),
                 "n1",
                 one.nodes(),
@@ -131,7 +131,7 @@ class StatusTextTest {
         ClusterStatus one = Examples.limping();
         Event event = new Event(Instant.EPOCH, "DROP SEQUENCE \"a\033[2J\u009bm\nb\"", "ann");
         ClusterStatus happened =
-                new ClusterStatus(
+                Examples.withoutMoves(
                         one.cluster(),
                         "n1",
                         one.nodes(),

@@ -64,7 +64,7 @@ class WarningsTest {
     }
 
     private static ClusterStatus with(Problem... problems) {
-        return new ClusterStatus(
+        return Examples.withoutMoves(
                 Examples.CLUSTER,
                 "n1",
                 List.of(),

@@ -125,7 +125,8 @@ final class RangeComparison {
                 account.drawnMillis(),
                 "",
                 0,
-                "");
+                "",
+                null);
     }
 
     private String text(long number, int day) {

@@ -8,7 +8,7 @@ package io.nextval.server.cli.documents;
  * @param day see {@code Days}; {@code Days.NONE} if it has no date
  * @param rowKey see {@link NumberedDocument#rowKey}
  * @param lacksKey whether its table has a key column, and the row has nothing in it
- * @param table see {@link NumberedDocument#table}
+ * @param table see {@link NumberedDocument#table}; {@link #inTable} sets it after the row is read
  */
 public record ForeignRow(
         String where,
@@ -19,17 +19,6 @@ public record ForeignRow(
         String rowKey,
         boolean lacksKey,
         int table) {
-    /** A row whose table is set later. */
-    public ForeignRow(
-            String where,
-            String series,
-            int day,
-            String code,
-            String id,
-            String rowKey,
-            boolean lacksKey) {
-        this(where, series, day, code, id, rowKey, lacksKey, NumberedDocument.EXPORT);
-    }
 
     public ForeignRow inTable(int position) {
         return new ForeignRow(where, series, day, code, id, rowKey, lacksKey, position);

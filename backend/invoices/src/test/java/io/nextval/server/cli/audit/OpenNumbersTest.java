@@ -56,7 +56,8 @@ final class OpenNumbersTest {
                 drawnMillis,
                 "",
                 0,
-                "");
+                "",
+                null);
     }
 
     @ParameterizedTest

@@ -65,7 +65,8 @@ final class FirstAccountsTest {
                         0,
                         "",
                         BEGAN,
-                        reason));
+                        reason,
+                        null));
     }
 
     private void draw(long number, String key) {
@@ -84,7 +85,8 @@ final class FirstAccountsTest {
                         BEGAN,
                         "",
                         BEGAN,
-                        ""));
+                        "",
+                        null));
     }
 
     private static NumberedDocument row(long number, String date, String id, String rowKey) {

@@ -53,20 +53,6 @@ public record NodeIdentity(
         firstVoters = Map.copyOf(firstVoters);
     }
 
-    /** An identity without added groups. */
-    public NodeIdentity(
-            String id,
-            UUID incarnation,
-            UUID clusterId,
-            int groups,
-            Map<String, HostPort> peers,
-            boolean formed,
-            boolean joined,
-            Set<String> met,
-            long starts) {
-        this(id, incarnation, clusterId, groups, peers, formed, joined, met, starts, Map.of());
-    }
-
     /** The identity of a new node, which has not created its groups yet. */
     public static NodeIdentity create(
             String id,
@@ -76,7 +62,7 @@ public record NodeIdentity(
             Map<String, HostPort> peers,
             boolean joined) {
         return new NodeIdentity(
-                id, incarnation, clusterId, groups, peers, false, joined, Set.of(), 0);
+                id, incarnation, clusterId, groups, peers, false, joined, Set.of(), 0, Map.of());
     }
 
     public NodeIdentity withFormed() {

@@ -174,7 +174,8 @@ public final class StoppedNode implements AutoCloseable {
                                 true,
                                 false,
                                 identity.met(),
-                                0));
+                                0,
+                                Map.of()));
             }
             forceAll(made);
             Path lost = data.resolve(LOST + identity.clusterId());

@@ -51,11 +51,6 @@ public record AccountBatch(boolean checkOnly, CounterChoice counter, List<Accoun
         entries = List.copyOf(entries);
     }
 
-    /** The accounts of a sequence without counters. */
-    public AccountBatch(boolean checkOnly, List<AccountEntry> entries) {
-        this(checkOnly, CounterChoice.NONE, entries);
-    }
-
     /** Encodes the entries as one or more strings, each within the limits of a command. */
     public List<String> pack() {
         List<String> texts = new ArrayList<>();

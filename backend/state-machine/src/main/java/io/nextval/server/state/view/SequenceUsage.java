@@ -24,12 +24,8 @@ public record SequenceUsage(
         Quota quota,
         @Nullable CounterSummary counters,
         List<Violation> violations) {
-    public static final SequenceUsage NONE = new SequenceUsage(0, 0, null, Quota.DEFAULTS);
-
-    /** The usage of a sequence without counters. */
-    public SequenceUsage(long keys, long accounts, @Nullable Long forgotten, Quota quota) {
-        this(keys, accounts, forgotten, quota, null, List.of());
-    }
+    public static final SequenceUsage NONE =
+            new SequenceUsage(0, 0, null, Quota.DEFAULTS, null, List.of());
 
     /**
      * The warning that a statement deleted keys or accounts of {@code what}; null if it deleted

@@ -265,7 +265,8 @@ final class DocumentCells {
                         row.get(NUMBER),
                         row.get(KEY),
                         rowKey,
-                        table.hasKeyColumn() && rowKey.isEmpty()));
+                        table.hasKeyColumn() && rowKey.isEmpty(),
+                        NumberedDocument.EXPORT));
     }
 
     private static String limited(String what, String text, int bytesMax) throws BadCell {

@@ -3,6 +3,10 @@ package io.nextval.server.cli.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.nextval.server.cli.backup.SequenceChanges;
+import io.nextval.server.cli.backup.position.MarginRule;
+import io.nextval.server.cli.documents.source.DocumentSources;
+import io.nextval.server.cli.documents.source.PositionSources;
 import io.nextval.server.cluster.directory.StoppedNode;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.NodeConfig;
@@ -380,7 +384,14 @@ final class RecoverIT {
 
         StringWriter plan = new StringWriter();
         try (StoppedNode node = StoppedNode.open(data)) {
-            new RecoveryReport(new Recovery(node, List.of(), 1000)).print(new PrintWriter(plan));
+            new RecoveryReport(
+                            new Recovery(
+                                    node,
+                                    List.of(),
+                                    new PositionSources(
+                                            DocumentSources.NONE, null, MarginRule.exactly(1000)),
+                                    new SequenceChanges()))
+                    .print(new PrintWriter(plan));
         }
 
         assertThat(plan.toString())

@@ -2,6 +2,10 @@ package io.nextval.server.consensus.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.server.cli.backup.SequenceChanges;
+import io.nextval.server.cli.backup.position.MarginRule;
+import io.nextval.server.cli.documents.source.DocumentSources;
+import io.nextval.server.cli.documents.source.PositionSources;
 import io.nextval.server.cli.recovery.Recovery;
 import io.nextval.server.cluster.NodeGroups;
 import io.nextval.server.cluster.directory.StoppedNode;
@@ -82,7 +86,12 @@ final class CrashedNode {
 
     private void assertRecoverReads() throws IOException {
         try (StoppedNode node = StoppedNode.open(directory.resolve(image.node()))) {
-            var unused = new Recovery(node, List.of(), 0);
+            var unused =
+                    new Recovery(
+                            node,
+                            List.of(),
+                            new PositionSources(DocumentSources.NONE, null, MarginRule.exactly(0)),
+                            new SequenceChanges());
             if (image.node().equals(first.id()) && image.value() > 0) {
                 List<GroupState> state = new ArrayList<>();
                 new StoredGroup(node.raft(), node.clusterId(), 1)
