@@ -4,10 +4,10 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
-/** Computes SHA-256. Thread-safe. */
+/** The SHA-256 of short texts. Thread-safe. */
 public final class Sha256 {
     /** Never updated. Copying it costs less than a search among the security providers. */
-    private static final MessageDigest EMPTY = newDigest();
+    private static final MessageDigest EMPTY = find();
 
     private Sha256() {}
 
@@ -17,13 +17,12 @@ public final class Sha256 {
         try {
             digest = (MessageDigest) EMPTY.clone();
         } catch (CloneNotSupportedException ofAnotherProvider) {
-            digest = newDigest();
+            digest = find();
         }
         return digest.digest(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Returns a new digest, for bytes or for a stream. */
-    public static MessageDigest newDigest() {
+    private static MessageDigest find() {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {

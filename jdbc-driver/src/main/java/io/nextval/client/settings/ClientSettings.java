@@ -73,6 +73,29 @@ public record ClientSettings(
                 false);
     }
 
+    /** Creates settings with no password, default TLS, and one timeout for connecting and login. */
+    public ClientSettings(
+            List<Endpoint> endpoints,
+            @Nullable Embedded embedded,
+            String user,
+            String applicationName,
+            int connectTimeoutMillis,
+            int answerTimeoutMillis,
+            boolean tcpKeepAlive) {
+        this(
+                endpoints,
+                embedded,
+                user,
+                Password.NONE,
+                applicationName,
+                TlsSettings.UNSET,
+                ChannelBindingMode.PREFER,
+                connectTimeoutMillis,
+                connectTimeoutMillis,
+                answerTimeoutMillis,
+                tcpKeepAlive);
+    }
+
     public ClientSettings withEndpoints(List<Endpoint> others) {
         return with(others, password, applicationName);
     }

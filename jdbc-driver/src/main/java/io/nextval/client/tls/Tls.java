@@ -1,7 +1,5 @@
 package io.nextval.client.tls;
 
-import io.nextval.rules.Sha256;
-
 import org.jspecify.annotations.Nullable;
 
 import java.io.EOFException;
@@ -10,6 +8,8 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.security.Security;
 import java.security.cert.X509Certificate;
 import java.util.HexFormat;
@@ -112,8 +112,12 @@ public final class Tls {
         if (server == null) {
             return null;
         }
-        byte[] key = server.getPublicKey().getEncoded();
-        return HexFormat.of().formatHex(Sha256.newDigest().digest(key));
+        try {
+            byte[] key = server.getPublicKey().getEncoded();
+            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(key));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JVM has SHA-256", e);
+        }
     }
 
     /** Returns the certificate that the server presented, or null. */

@@ -9,7 +9,7 @@ import io.nextval.client.ClientException;
 import io.nextval.client.Deadline;
 import io.nextval.client.blocks.Restores;
 import io.nextval.client.sequences.SequenceHandle;
-import io.nextval.client.settings.PlainSettings;
+import io.nextval.client.settings.ClientSettings;
 import io.nextval.numbering.Log;
 import io.nextval.numbering.Scheduler;
 import io.nextval.numbering.workers.Workers;
@@ -172,7 +172,15 @@ class CheckpointTest {
             try (OddHost host = OddHost.blackHole()) {
                 int never = ScriptedCluster.NEVER_MILLIS;
                 Client client =
-                        new Client(PlainSettings.of(List.of(host.endpoint()), "", never, never));
+                        new Client(
+                                new ClientSettings(
+                                        List.of(host.endpoint()),
+                                        null,
+                                        "",
+                                        "",
+                                        never,
+                                        never,
+                                        true));
                 start(
                         new FutureTask<>(
                                 () -> {

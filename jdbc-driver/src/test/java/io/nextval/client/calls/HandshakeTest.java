@@ -8,7 +8,6 @@ import io.nextval.client.calls.ScriptedNode.Raw;
 import io.nextval.client.calls.ScriptedNode.Say;
 import io.nextval.client.settings.ClientSettings;
 import io.nextval.client.settings.Endpoint;
-import io.nextval.client.settings.PlainSettings;
 import io.nextval.wire.Goodbye;
 import io.nextval.wire.Pong;
 
@@ -105,7 +104,14 @@ class HandshakeTest {
     @Test
     void reportsAnUnknownHost() {
         ClientSettings settings =
-                PlainSettings.of(List.of(new Endpoint("no-such-host.invalid", 1)), "", 500, 400);
+                new ClientSettings(
+                        List.of(new Endpoint("no-such-host.invalid", 1)),
+                        null,
+                        "",
+                        "",
+                        500,
+                        400,
+                        true);
         assertThatThrownBy(
                         () ->
                                 new Client(settings)

@@ -4,7 +4,6 @@ import io.nextval.client.connection.Dns;
 import io.nextval.client.sequences.SequencePosition;
 import io.nextval.client.settings.ClientSettings;
 import io.nextval.client.settings.Endpoint;
-import io.nextval.client.settings.PlainSettings;
 import io.nextval.wire.Compile;
 import io.nextval.wire.Execute;
 import io.nextval.wire.Failure;
@@ -162,14 +161,20 @@ public final class ScriptedCluster implements Closeable {
         for (ScriptedNode node : nodes) {
             endpoints.add(new Endpoint("127.0.0.1", node.port()));
         }
-        return PlainSettings.of(endpoints, "", 2_000, answerTimeoutMillis);
+        return new ClientSettings(endpoints, null, "", "", 2_000, answerTimeoutMillis, true);
     }
 
     /** A client that meets none of its timeouts, however busy the machine is. */
     Client patientClient() {
         return patientClient(
-                PlainSettings.of(
-                        settings(NEVER_MILLIS).endpoints(), "", NEVER_MILLIS, NEVER_MILLIS));
+                new ClientSettings(
+                        settings(NEVER_MILLIS).endpoints(),
+                        null,
+                        "",
+                        "",
+                        NEVER_MILLIS,
+                        NEVER_MILLIS,
+                        true));
     }
 
     /** A client that tries the next host only when one fails, and not when it is slow. */

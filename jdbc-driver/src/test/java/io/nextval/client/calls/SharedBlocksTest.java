@@ -14,7 +14,6 @@ import io.nextval.client.settings.ChannelBindingMode;
 import io.nextval.client.settings.ClientSettings;
 import io.nextval.client.settings.Endpoint;
 import io.nextval.client.settings.Password;
-import io.nextval.client.settings.PlainSettings;
 import io.nextval.client.tls.TlsSettings;
 import io.nextval.client.tls.TlsSettings.Mode;
 import io.nextval.wire.SequenceRef;
@@ -62,8 +61,14 @@ class SharedBlocksTest {
     private SharedBlocks blocks(ScriptedNode node, String host, String user, int answerMillis)
             throws ClientException {
         return blocks(
-                PlainSettings.of(
-                        List.of(new Endpoint(host, node.port())), user, 2_000, answerMillis));
+                new ClientSettings(
+                        List.of(new Endpoint(host, node.port())),
+                        null,
+                        user,
+                        "",
+                        2_000,
+                        answerMillis,
+                        true));
     }
 
     private SharedBlocks blocks(ClientSettings settings) throws ClientException {

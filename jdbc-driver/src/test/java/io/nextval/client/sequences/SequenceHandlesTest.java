@@ -7,7 +7,6 @@ import io.nextval.client.Deadline;
 import io.nextval.client.cluster.Cluster;
 import io.nextval.client.connection.Dns;
 import io.nextval.client.settings.ClientSettings;
-import io.nextval.client.settings.PlainSettings;
 import io.nextval.wire.SequenceRef;
 
 import org.junit.jupiter.api.Test;
@@ -18,7 +17,8 @@ import java.util.List;
 /** All callers of a sequence share one handle, and therefore its blocks. */
 @Timeout(60)
 class SequenceHandlesTest {
-    private final ClientSettings settings = PlainSettings.of(List.of(), "", 100, 100);
+    private final ClientSettings settings =
+            new ClientSettings(List.of(), null, "", "", 100, 100, true);
     private final SequenceHandles handles =
             new SequenceHandles(
                     new Cluster(settings, Dns.OF_THE_JVM, ClientLimits.CONNECTING_PATIENCE_NANOS));

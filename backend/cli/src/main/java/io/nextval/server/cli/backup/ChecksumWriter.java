@@ -1,7 +1,5 @@
 package io.nextval.server.cli.backup;
 
-import io.nextval.rules.Sha256;
-
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.OutputStreamWriter;
@@ -9,6 +7,7 @@ import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /** Forwards text, and computes the checksum of {@link DumpMarks} over it. */
@@ -19,7 +18,11 @@ final class ChecksumWriter extends Writer {
 
     ChecksumWriter(Writer out) {
         this.out = out;
-        digest = Sha256.newDigest();
+        try {
+            digest = MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JVM has SHA-256", e);
+        }
         digested =
                 new OutputStreamWriter(
                         new DigestOutputStream(OutputStream.nullOutputStream(), digest),

@@ -1,6 +1,5 @@
 package io.nextval.server.cli.audit;
 
-import io.nextval.rules.Sha256;
 import io.nextval.server.cli.documents.source.DescribedTable;
 import io.nextval.server.cli.documents.source.DocumentSource;
 import io.nextval.server.config.StartupException;
@@ -17,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -64,7 +64,7 @@ final class SourceProofs {
     }
 
     private DocumentSource watchInput(DocumentSource.Input input) {
-        MessageDigest digest = Sha256.newDigest();
+        MessageDigest digest = sha256();
         Writer copy = new OutputStreamWriter(into(digest), StandardCharsets.UTF_8);
         proofs.add(
                 () -> {
@@ -96,7 +96,7 @@ final class SourceProofs {
     }
 
     private static String checksum(Path file) throws IOException {
-        MessageDigest digest = Sha256.newDigest();
+        MessageDigest digest = sha256();
         try (InputStream in = Files.newInputStream(file)) {
             in.transferTo(into(digest));
         }
@@ -105,5 +105,13 @@ final class SourceProofs {
 
     private static OutputStream into(MessageDigest digest) {
         return new DigestOutputStream(OutputStream.nullOutputStream(), digest);
+    }
+
+    private static MessageDigest sha256() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JVM has SHA-256", e);
+        }
     }
 }
