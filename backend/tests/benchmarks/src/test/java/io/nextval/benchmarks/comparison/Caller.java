@@ -1,6 +1,5 @@
 package io.nextval.benchmarks.comparison;
 
-import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -13,7 +12,7 @@ interface Caller {
     default void close() throws SQLException {}
 
     /** Returns a caller that delegates to {@code calls} and closes the connections with itself. */
-    static Caller owning(Caller calls, Connection... connections) {
+    static Caller owning(Caller calls, AutoCloseable... connections) {
         return new Caller() {
             @Override
             public long next(int counter) throws Exception {
@@ -22,8 +21,12 @@ interface Caller {
 
             @Override
             public void close() throws SQLException {
-                for (Connection connection : connections) {
-                    connection.close();
+                for (AutoCloseable connection : connections) {
+                    try {
+                        connection.close();
+                    } catch (Exception e) {
+                        throw new SQLException("a connection did not close", e);
+                    }
                 }
             }
         };

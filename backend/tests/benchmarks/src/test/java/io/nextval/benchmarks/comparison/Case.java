@@ -4,16 +4,25 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 
 /** A target under one load, with the turns that it has taken. */
 final class Case {
-    private final Target target;
+    private final Load target;
     private final int callers;
     private final int counters;
     private final List<Target.Turn> turns = new ArrayList<>();
 
-    Case(Target target, int callers, int counters) {
+    /** What takes the turns. */
+    interface Load {
+        /** Returns nothing after a failure. */
+        Optional<Target.Turn> turn(int callers, int counters, Duration length);
+
+        boolean failed();
+    }
+
+    Case(Load target, int callers, int counters) {
         this.target = target;
         this.callers = callers;
         this.counters = counters;
@@ -47,9 +56,12 @@ final class Case {
 
     /** The median throughput, as a table cell. */
     String rate() {
-        return target.failed()
-                ? Page.FAILED
-                : Page.format("%,.0f", Page.median(values(Target.Turn::rate)));
+        return Page.cell("%,.0f", medianRate());
+    }
+
+    /** Returns NaN after a failure. */
+    double medianRate() {
+        return target.failed() ? Double.NaN : Page.median(values(Target.Turn::rate));
     }
 
     /** Divides each turn by the other case's turn of the same round, and returns a table cell. */

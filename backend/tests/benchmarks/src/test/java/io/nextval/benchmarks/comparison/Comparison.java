@@ -34,6 +34,7 @@ final class Comparison {
                     "failover",
                     "callers",
                     "trickle",
+                    "features",
                     "application");
     private static final List<String> FAILURES = new ArrayList<>();
 
@@ -101,6 +102,7 @@ final class Comparison {
                 });
         alone("failover", servers -> new Failover().measure(servers, page, effort));
         alone("trickle", servers -> Trickle.measure(servers, page, effort));
+        alone("features", servers -> new Features(servers, page, effort).measure());
         // This one is last, because CosId's threads keep trying to reach their database.
         alone(
                 "application",
@@ -164,8 +166,6 @@ final class Comparison {
                             String valkey =
                                     new Stores(servers, field)
                                             .valkey(plainRow, keyedRow, Field.Row.of(sequences));
-                            Pipelines.measure(nextval.postgresUrlOfLeader(), postgres.url(), field);
-
                             return nextval.describe() + ", " + postgres.describe() + ", " + valkey;
                         }
                     });

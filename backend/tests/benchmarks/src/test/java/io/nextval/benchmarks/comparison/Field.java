@@ -109,25 +109,6 @@ record Field(Page page, Effort effort) {
         page.ratio(name, dividend.against(divisor, Target.Turn::rate));
     }
 
-    /**
-     * Measures two cases in alternating turns, and writes their throughputs and their ratio as a
-     * row.
-     */
-    void compare(String table, String header, String row, Case first, Case second)
-            throws IOException {
-        Case.warmUp(List.of(first, second), effort.warmUp(16));
-        for (int round = 0; round < 2 * effort.rounds() - 1; round++) {
-            Case.round(round, List.of(first, second), effort.turn());
-        }
-        page.put(
-                table,
-                header,
-                row,
-                first.rate(),
-                second.rate(),
-                first.against(second, Target.Turn::rate));
-    }
-
     private void write(Row row) throws IOException {
         for (int counters : List.of(1, MANY)) {
             page.put(

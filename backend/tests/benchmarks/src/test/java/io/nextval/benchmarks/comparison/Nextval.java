@@ -5,14 +5,15 @@ import io.nextval.testkit.Sql;
 import io.nextval.testkit.TestCluster;
 
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicLong;
@@ -21,7 +22,7 @@ import java.util.stream.IntStream;
 
 /** Three nodes, started by the distribution's launcher with only their names and addresses set. */
 final class Nextval {
-    private static final String LAUNCHER =
+    static final String LAUNCHER =
             Path.of(System.getProperty("nextval.distribution", ""), "bin", "nextval").toString();
 
     private final Servers servers;
@@ -30,16 +31,23 @@ final class Nextval {
     private final List<Integer> httpPorts = FreePorts.next(Servers.NODES);
     private final List<Integer> postgresPorts = FreePorts.next(Servers.NODES);
     private final List<String> nodes;
+    private final Optional<Credentials> credentials;
     private final String url;
 
     /** Starts a new cluster, whose node names begin with the prefix. */
     Nextval(Servers servers, String prefix) throws Exception {
+        this(servers, prefix, Optional.empty());
+    }
+
+    /** With credentials, the cluster requires TLS and a password. */
+    Nextval(Servers servers, String prefix, Optional<Credentials> credentials) throws Exception {
         this.servers = servers;
+        this.credentials = credentials;
         nodes = IntStream.range(0, Servers.NODES).mapToObj(i -> prefix + i).toList();
         url =
                 clientPorts.stream()
                         .map(Nextval::address)
-                        .collect(Collectors.joining(",", "jdbc:nextval://", "/public"));
+                        .collect(Collectors.joining(",", "jdbc:nextval://", "/public")) + credentials.map(Credentials::jdbcProperties).orElse("");
         new ProcessBuilder(LAUNCHER, "prepare").inheritIO().start().waitFor();
         for (String node : nodes) {
             start(node);
@@ -73,7 +81,18 @@ final class Nextval {
     String postgresUrlOfLeader() throws SQLException {
         return "jdbc:postgresql://"
                 + address(postgresPorts.get(nodes.indexOf(leader())))
-                + "/nextval?user=nextval";
+                + "/nextval?user=nextval" + credentials.map(Credentials::postgresProperties).orElse("");
+    }
+
+    /** Returns how to connect a client to the port of the node that leads now. */
+    Callable<Client> clients(Port port, boolean literals) throws SQLException {
+        String postgres = postgresUrlOfLeader() + (literals ? "&preferQueryMode=simple" : "");
+        int http = httpPorts.get(nodes.indexOf(leader()));
+        return switch (port) {
+            case JDBC -> () -> new SqlClient(url, literals);
+            case POSTGRES -> () -> new SqlClient(postgres, literals);
+            case HTTP -> () -> new HttpClient(http, credentials);
+        };
     }
 
     void start(String node) throws IOException {
@@ -82,8 +101,7 @@ final class Nextval {
             peers.add(nodes.get(i) + "=" + address(raftPorts.get(i)));
         }
         int index = nodes.indexOf(node);
-        servers.start(
-                node,
+        List<String> command = new ArrayList<>(
                 List.of(
                         LAUNCHER,
                         "server",
@@ -93,16 +111,18 @@ final class Nextval {
                         "--http=" + address(httpPorts.get(index)),
                         "--postgres=" + address(postgresPorts.get(index)),
                         "--peers=" + peers));
+        credentials.map(Credentials::serverOptions).ifPresent(command::addAll);
+        servers.start(node, command);
     }
 
     void awaitStarted(String node) {
-        String http = address(httpPorts.get(nodes.indexOf(node)));
-        URI health = URI.create("http://" + http + "/health/started");
+        int port = httpPorts.get(nodes.indexOf(node));
         Servers.await(
                 "the start of " + node,
                 () -> {
-                    health.toURL().openStream().close();
-                    return true;
+                    try (HttpClient client = new HttpClient(port, credentials)) {
+                        return client.send("GET /health/started");
+                    }
                 });
     }
 
@@ -129,14 +149,23 @@ final class Nextval {
     static Callable<Caller> sequences(String url, String prefix, boolean keyed)
             throws SQLException {
         List<String> names = IntStream.range(0, Target.COUNTERS).mapToObj(i -> prefix + i).toList();
-        try (Connection connection = DriverManager.getConnection(url);
-                Statement create = connection.createStatement()) {
-            for (String sequence : names) {
-                create.addBatch("CREATE SEQUENCE " + sequence);
-            }
-            create.executeBatch();
-        }
+        forEach(url, names, "CREATE SEQUENCE %s");
         return () -> connect(url, names, keyed);
+    }
+
+    /** Runs a statement for each name, which replaces its {@code %s}, in one JDBC batch. */
+    static void forEach(String url, List<String> names, String sql) throws SQLException {
+        try (Connection connection = DriverManager.getConnection(url);
+                Statement batch = connection.createStatement()) {
+            for (String name : names) {
+                batch.addBatch(sql.replace("%s", name));
+            }
+            batch.executeBatch();
+        }
+    }
+
+    void dropSequences() throws SQLException {
+        forEach(url, Sql.rows(url, "SELECT sequencename FROM pg_sequences"), "DROP SEQUENCE %s");
     }
 
     private static Caller connect(String url, List<String> names, boolean keyed)

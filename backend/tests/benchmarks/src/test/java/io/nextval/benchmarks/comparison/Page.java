@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -16,7 +17,8 @@ import java.util.Map;
 record Page(Path file) {
     static final String FAILED = "failed";
 
-    void put(String table, String header, String... cells) throws IOException {
+    /** Returns the row. */
+    String put(String table, String header, String... cells) throws IOException {
         String text = Files.readString(file);
         String marker = "<!-- " + table + " -->\n";
         int start = text.indexOf(marker) + marker.length();
@@ -28,10 +30,15 @@ record Page(Path file) {
         text.substring(start, end).lines().skip(2).forEach(row -> rows.put(firstCell(row), row));
         String row = "| " + String.join(" | ", cells) + " |";
         rows.put(firstCell(row), row);
-        String head = "| " + header + " |\n" + "|---".repeat(cells.length) + "|\n";
-        String body = String.join("\n", rows.values()) + "\n";
-        Files.writeString(file, text.substring(0, start) + head + body + text.substring(end));
+        String body = table(header, rows.values());
+        Files.writeString(file, text.substring(0, start) + body + text.substring(end));
         System.out.println(table + " " + row);
+        return row;
+    }
+
+    static String table(String header, Collection<String> rows) {
+        String line = "|---".repeat(header.split("\\|", -1).length);
+        return "| " + header + " |\n" + line + "|\n" + String.join("\n", rows) + "\n";
     }
 
     void ratio(String name, String measured) throws IOException {
@@ -46,6 +53,11 @@ record Page(Path file) {
     static String spread(double[] ratios) {
         double[] sorted = Arrays.stream(ratios).sorted().toArray();
         return format("%.2f (%.2f to %.2f)", median(sorted), sorted[0], sorted[sorted.length - 1]);
+    }
+
+    /** Formats a figure, which is NaN after a failure. */
+    static String cell(String format, double value) {
+        return Double.isNaN(value) ? FAILED : format(format, value);
     }
 
     static double median(double[] values) {

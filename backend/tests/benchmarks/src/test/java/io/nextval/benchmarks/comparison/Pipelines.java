@@ -2,7 +2,6 @@ package io.nextval.benchmarks.comparison;
 
 import io.nextval.testkit.Sql;
 
-import java.io.IOException;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
@@ -10,25 +9,11 @@ import java.sql.SQLException;
 
 /** Pipelines of equal statements over PostgreSQL's protocol, from one connection of pgjdbc. */
 final class Pipelines {
-
     private static final int STATEMENTS = 50;
 
     private Pipelines() {}
 
-    static void measure(String nextval, String postgres, Field field)
-            throws IOException, SQLException {
-        try (Target ours = target(nextval);
-                Target theirs = target(postgres)) {
-            field.compare(
-                    "pipelines",
-                    "statements per pipeline | Nextval | PostgreSQL | ratio",
-                    "" + STATEMENTS,
-                    new Case(ours, 1, 1),
-                    new Case(theirs, 1, 1));
-        }
-    }
-
-    private static Target target(String url) throws SQLException {
+    static Target target(String url) throws SQLException {
         Sql.execute(url, "CREATE SEQUENCE piped");
         return new Target(
                 "pipelines",

@@ -12,11 +12,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
 
 /** The processes of one system. Each has a data directory and a log file, named after it. */
 final class Servers implements AutoCloseable {
     static final int NODES = 3;
 
+    private static final int RUN_MINUTES_MAX = 3;
     private static final Path OUTPUT = Path.of(System.getProperty("bench.output", "target"));
 
     private final Map<String, Process> processes = new HashMap<>();
@@ -53,6 +55,26 @@ final class Servers implements AutoCloseable {
         processes.put(
                 name,
                 new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log).start());
+    }
+
+    /** Runs a program to its end, and returns what it has printed. Its exit code must be 0. */
+    static String run(String name, List<String> command) {
+        Path log = OUTPUT.resolve(name + ".log");
+        try {
+            Process process =
+                    new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
+            if (!process.waitFor(RUN_MINUTES_MAX, TimeUnit.MINUTES)) {
+                process.destroyForcibly();
+            }
+            int code = process.waitFor();
+            String output = Files.readString(log);
+            if (code != 0) {
+                throw new IOException("exit code " + code + ": " + output);
+            }
+            return output;
+        } catch (IOException | InterruptedException e) {
+            throw new IllegalStateException(name + " has failed", e);
+        }
     }
 
     long pid(String name) {

@@ -20,7 +20,7 @@ import java.util.stream.LongStream;
  * One way to draw numbers from a running system. Its callers stay connected between turns, and
  * every number is checked after its turn. After a failure, it takes no more turns.
  */
-final class Target implements AutoCloseable {
+final class Target implements Case.Load, AutoCloseable {
     static final int COUNTERS = 1_000;
 
     /** How long calls may still be in progress after the end of their turn. */
@@ -55,12 +55,14 @@ final class Target implements AutoCloseable {
         return name;
     }
 
-    boolean failed() {
+    @Override
+    public boolean failed() {
         return failed;
     }
 
     /** Runs one turn. Its first fifth is not measured, because the callers are still starting. */
-    Optional<Turn> turn(int count, int counters, Duration length) {
+    @Override
+    public Optional<Turn> turn(int count, int counters, Duration length) {
         if (!failed) {
             try {
                 return Optional.of(measure(count, counters, length.toNanos()));
