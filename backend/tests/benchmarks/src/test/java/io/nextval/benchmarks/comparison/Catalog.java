@@ -107,7 +107,7 @@ final class Catalog {
         changed = 0;
         Nextval.forEach(nextval.url(), names, "CREATE SEQUENCE %s");
         nextval.createInvoiceNumbers("inv", true);
-        Nextval.forEach(nextval.url(), names, "SELECT nextcode('inv', series => '%s', key => '%s')");
+        Nextval.forEach(nextval.url(), names, "SELECT nextcode('inv', series => '%s', key => '%s', on_date => '2026-06-01')");
         Map<Step, Double> rates = new LinkedHashMap<>();
         for (Step step : steps) {
             try (Client client = nextval.clients(step.port, step.kind.isDdl()).call()) {

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -54,14 +55,13 @@ record Commands(Features features, Postgres postgres) {
             return;
         }
         int small = features.effort.size(full);
-        int large = small * FeatureTable.GROWTH;
         Map<String, Double> inSmall = seconds(scenario, small);
-        Map<String, Double> inLarge = seconds(scenario, large);
+        Map<String, Double> inLarge = seconds(scenario, small * FeatureTable.GROWTH);
         for (String command : selected) {
-            features.table.put(
+            features.table.putTimes(
                     new FeatureTable.Row(name(command), small, input, input),
-                    small / inSmall.getOrDefault(command, Double.NaN),
-                    large / inLarge.getOrDefault(command, Double.NaN));
+                    inSmall.getOrDefault(command, Double.NaN),
+                    inLarge.getOrDefault(command, Double.NaN));
         }
     }
 
@@ -91,8 +91,11 @@ record Commands(Features features, Postgres postgres) {
     private void imports(Session session, int tables) throws Exception {
         createTables(session, tables);
         session.time("import", "--from", session.database(), "--margin=0", "--to", session.cluster());
-        String positions = "SELECT count(*), sum(last_value) FROM pg_sequences";
-        Features.expect("the imported sequences", Sql.rows(session.database(), positions), Sql.rows(session.cluster(), positions));
+        String all = "SELECT sequencename FROM pg_sequences";
+        List<String> names = Sql.rows(session.database(), all);
+        Features.expect("the imported sequences", Set.copyOf(names), Set.copyOf(Sql.rows(session.cluster(), all)));
+        String any = features.inputs.anyOf(names);
+        Features.expect(any, Sql.next(session.database(), any), Sql.next(session.cluster(), any));
     }
 
     private void ranges(Session session, int tables) throws Exception {

@@ -35,7 +35,19 @@ final class FeatureTable {
 
     /** Takes the units per second with each input, which are NaN after a failure. */
     void put(Row row, double small, double large) throws IOException {
-        double slowdown = small / large;
+        put(row, Page.cell("%,.0f", small), Page.cell("%,.0f", large), small / large);
+    }
+
+    /** Takes the seconds for each whole input, which are NaN after a failure. */
+    void putTimes(Row row, double small, double large) throws IOException {
+        put(row, timed(row.small(), small), timed(row.small() * GROWTH, large), large / small / GROWTH);
+    }
+
+    private static String timed(int size, double seconds) {
+        return Double.isNaN(seconds) ? Page.FAILED : Page.format("%,.0f · %.1f s", size / seconds, seconds);
+    }
+
+    private void put(Row row, String small, String large, double slowdown) throws IOException {
         String format = slowdown >= SLOWDOWN_MARKED ? "**%.2f, grows**" : "%.2f";
         features.add(
                 page.put(
@@ -44,8 +56,7 @@ final class FeatureTable {
                         row.name(),
                         Page.format("%,d %s", row.small(), row.input()),
                         row.unit(),
-                        Page.cell("%,.0f", small),
-                        Page.cell("%,.0f", large),
+small, large,
                         Page.cell(format, slowdown)));
     }
 

@@ -67,6 +67,7 @@ final class Features {
     }
 
     void part(String name, Part part) throws Exception {
+        long start = System.nanoTime();
         try {
             part.measure();
         } catch (Exception e) {
@@ -75,6 +76,7 @@ final class Features {
         if (cluster != null) {
             cluster.dropSequences();
         }
+        System.out.println(Page.format("%s took %.0f s", name, (System.nanoTime() - start) / 1e9));
     }
 
     /** Half as long as the turns of the other sections, because there are so many cases. */

@@ -65,11 +65,12 @@ final class Nextval {
         return url;
     }
 
-    private String leader() throws SQLException {
-        return Sql.rows(url, "SELECT leader FROM nextval.groups WHERE group_id = 1").get(0);
+    private String leader() {
+        String query = "SELECT leader FROM nextval.groups WHERE group_id = 1 AND leader IS NOT NULL";
+        return Servers.await("a leader", () -> Sql.rows(url, query).get(0));
     }
 
-    long pidOfLeader() throws SQLException {
+    long pidOfLeader() {
         return servers.pid(leader());
     }
 
@@ -78,14 +79,14 @@ final class Nextval {
         nodes.subList(1, nodes.size()).forEach(servers::kill);
     }
 
-    String postgresUrlOfLeader() throws SQLException {
+    String postgresUrlOfLeader() {
         return "jdbc:postgresql://"
                 + address(postgresPorts.get(nodes.indexOf(leader())))
                 + "/nextval?user=nextval" + credentials.map(Credentials::postgresProperties).orElse("");
     }
 
     /** Returns how to connect a client to the port of the node that leads now. */
-    Callable<Client> clients(Port port, boolean literals) throws SQLException {
+    Callable<Client> clients(Port port, boolean literals) {
         String postgres = postgresUrlOfLeader() + (literals ? "&preferQueryMode=simple" : "");
         int http = httpPorts.get(nodes.indexOf(leader()));
         return switch (port) {
@@ -165,6 +166,8 @@ final class Nextval {
     }
 
     void dropSequences() throws SQLException {
+        String guarded = "SELECT name FROM nextval.sequences WHERE protected";
+        forEach(url, Sql.rows(url, guarded), "ALTER SEQUENCE %s NO PROTECTED");
         forEach(url, Sql.rows(url, "SELECT sequencename FROM pg_sequences"), "DROP SEQUENCE %s");
     }
 

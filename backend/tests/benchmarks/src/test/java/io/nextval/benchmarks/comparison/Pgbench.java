@@ -14,8 +14,8 @@ import java.util.regex.Pattern;
 
 /** PostgreSQL's pgbench, whose clients draw from one sequence with a prepared statement. */
 record Pgbench(String url, String sequence, Path script) implements Case.Load {
-    /** Each turn connects its clients anew, so it must be longer than the turns of other loads. */
-    private static final int TURNS = 4;
+    /** A turn is a count of draws, because pgbench's time limit includes the time to connect. */
+    private static final int DRAWS_PER_MILLI = 150;
 
     private static final Pattern RESULT =
             Pattern.compile("actually processed: (\\d+).*tps = ([\\d.]+)", Pattern.DOTALL);
@@ -41,7 +41,7 @@ record Pgbench(String url, String sequence, Path script) implements Case.Load {
                                 "--protocol=prepared",
                                 "--client=" + clients,
                                 "--jobs=" + Runtime.getRuntime().availableProcessors(),
-                                "--time=" + (length.multipliedBy(TURNS).toSeconds() + 1),
+                                "--transactions=" + length.toMillis() * DRAWS_PER_MILLI / clients,
                                 "--file=" + script,
                                 url.substring("jdbc:".length())));
         Matcher result = RESULT.matcher(report);
