@@ -2,6 +2,9 @@ package io.nextval.benchmarks.comparison;
 
 import io.nextval.testkit.Sql;
 
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.PreparedStatement;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -75,7 +78,7 @@ final class Catalog {
 
     Catalog(Features features) {
         this.features = features;
-        this.small = features.effort.size(1_000);
+        this.small = features.effort.size(500);
     }
 
     void measure() throws Exception {
@@ -107,7 +110,15 @@ final class Catalog {
         changed = 0;
         Nextval.forEach(nextval.url(), names, "CREATE SEQUENCE %s");
         nextval.createInvoiceNumbers("inv", true);
-        Nextval.forEach(nextval.url(), names, "SELECT nextcode('inv', series => '%s', key => '%s', on_date => '2026-06-01')");
+        try (Connection connection = DriverManager.getConnection(nextval.url());
+                PreparedStatement draw = connection.prepareStatement(Nextval.nextcode("inv"))) {
+            for (String name : names) {
+                draw.setString(1, name);
+                draw.setString(2, name);
+                draw.addBatch();
+            }
+            draw.executeBatch();
+        }
         Map<Step, Double> rates = new LinkedHashMap<>();
         for (Step step : steps) {
             try (Client client = nextval.clients(step.port, step.kind.isDdl()).call()) {

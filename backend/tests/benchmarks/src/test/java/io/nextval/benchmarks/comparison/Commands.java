@@ -43,9 +43,9 @@ record Commands(Features features, Postgres postgres) {
     }
 
     void measure() throws Exception {
-        measure(List.of("import"), 100, "tables", this::imports);
-        measure(List.of("ranges"), 30, "tables", this::ranges);
-        measure(List.of("attach", "number", "audit", "dump", "restore"), 10_000, "rows", this::invoices);
+        measure(List.of("import"), 50, "tables", this::imports);
+        measure(List.of("ranges"), 10, "tables", this::ranges);
+        measure(List.of("attach", "number", "audit", "dump", "restore"), 3_000, "rows", this::invoices);
     }
 
     private void measure(List<String> commands, int full, String input, Scenario scenario)
@@ -55,8 +55,8 @@ record Commands(Features features, Postgres postgres) {
             return;
         }
         int small = features.effort.size(full);
-        Map<String, Double> inSmall = seconds(scenario, small);
-        Map<String, Double> inLarge = seconds(scenario, small * FeatureTable.GROWTH);
+        Map<String, Double> inSmall = seconds(commands, scenario, small);
+        Map<String, Double> inLarge = seconds(commands, scenario, small * FeatureTable.GROWTH);
         for (String command : selected) {
             features.table.putTimes(
                     new FeatureTable.Row(name(command), small, input, input),
@@ -70,10 +70,10 @@ record Commands(Features features, Postgres postgres) {
     }
 
     /** Returns no times if a command or a check has failed. */
-    private Map<String, Double> seconds(Scenario scenario, int size) throws Exception {
+    private Map<String, Double> seconds(List<String> commands, Scenario scenario, int size) throws Exception {
         Map<String, Double> checked = new LinkedHashMap<>();
         features.part(
-                "the commands",
+                String.join(", ", commands) + " with an input of " + size,
                 () -> {
                     String name = features.inputs.name();
                     Session session =

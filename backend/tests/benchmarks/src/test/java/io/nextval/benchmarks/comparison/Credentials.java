@@ -33,10 +33,10 @@ record Credentials(Path ca, String password, List<String> serverOptions, SocketF
                 authority.cert(),
                 password,
                 List.of(
-                        "--tls-cert=" + node.cert(),
-                        "--tls-key=" + node.key(),
-                        "--tls-ca=" + authority.cert(),
-                        "--superuser-password-file=" + passwordFile),
+                        "--tls_cert=" + node.cert(),
+                        "--tls_key=" + node.key(),
+                        "--tls_ca=" + authority.cert(),
+                        "--superuser_password_file=" + passwordFile),
                 client.context().getSocketFactory());
     }
 

@@ -96,7 +96,7 @@ final class Features {
         if (!ports.isEmpty()) {
             Credentials credentials = Credentials.create(inputs.name());
             Nextval secured = new Nextval(servers, "tls", Optional.of(credentials));
-            warmUp(secured, List.of(Draw.NEXTVAL), 27);
+            warmUp(secured, List.of(Draw.NEXTVAL), 24);
             draws(secured, Draw.NEXTVAL, ports, variant);
         }
     }

@@ -78,7 +78,7 @@ record InterfaceRatios(Features features, Postgres postgres) {
     }
 
     private int manyRounds() {
-        return 2 * features.effort.rounds() - 1;
+        return 3 * features.effort.rounds() / 2;
     }
 
     private void ifSelected(String name, Features.Part part) throws Exception {

@@ -24,6 +24,7 @@ import java.util.stream.IntStream;
 final class Nextval {
     static final String LAUNCHER =
             Path.of(System.getProperty("nextval.distribution", ""), "bin", "nextval").toString();
+    private static final int NAMES_PER_DROP = 250;
 
     private final Servers servers;
     private final List<Integer> clientPorts = FreePorts.next(Servers.NODES);
@@ -168,7 +169,11 @@ final class Nextval {
     void dropSequences() throws SQLException {
         String guarded = "SELECT name FROM nextval.sequences WHERE protected";
         forEach(url, Sql.rows(url, guarded), "ALTER SEQUENCE %s NO PROTECTED");
-        forEach(url, Sql.rows(url, "SELECT sequencename FROM pg_sequences"), "DROP SEQUENCE %s");
+        List<String> names = Sql.rows(url, "SELECT sequencename FROM pg_sequences");
+        for (int from = 0; from < names.size(); from += NAMES_PER_DROP) {
+            List<String> some = names.subList(from, Math.min(names.size(), from + NAMES_PER_DROP));
+            Sql.execute(url, "DROP SEQUENCE " + String.join(", ", some));
+        }
     }
 
     private static Caller connect(String url, List<String> names, boolean keyed)

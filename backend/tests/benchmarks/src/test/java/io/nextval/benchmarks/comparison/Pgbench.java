@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 /** PostgreSQL's pgbench, whose clients draw from one sequence with a prepared statement. */
 record Pgbench(String url, String sequence, Path script) implements Case.Load {
     /** A turn is a count of draws, because pgbench's time limit includes the time to connect. */
-    private static final int DRAWS_PER_MILLI = 150;
+    private static final int DRAWS_PER_MILLI = 100;
 
     private static final Pattern RESULT =
             Pattern.compile("actually processed: (\\d+).*tps = ([\\d.]+)", Pattern.DOTALL);
