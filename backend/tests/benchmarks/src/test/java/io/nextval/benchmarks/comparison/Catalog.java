@@ -92,9 +92,11 @@ final class Catalog {
         }
         Map<Step, Double> unusedWarmUp = rates(steps, small);
         Map<Step, Double> inSmall = rates(steps, small);
-        for (Map.Entry<Step, Double> inLarge : rates(steps, small * FeatureTable.GROWTH).entrySet()) {
+        for (Map.Entry<Step, Double> inLarge :
+                rates(steps, small * FeatureTable.GROWTH).entrySet()) {
             Step step = inLarge.getKey();
-            String input = step.kind == Kind.SERIES || step.kind == Kind.ACCOUNT ? "series" : "sequences";
+            String input =
+                    step.kind == Kind.SERIES || step.kind == Kind.ACCOUNT ? "series" : "sequences";
             String unit = step.kind.isList() ? "rows" : "calls";
             features.table.put(
                     new FeatureTable.Row(step.name(), small, input, unit),
@@ -146,7 +148,10 @@ final class Catalog {
             List<String> rows = call.run(name);
             seconds.add((System.nanoTime() - start) / 1e9);
             if (!kind.isDdl()) {
-                Features.expect(step.name(), kind.isList() ? names.size() : 1, found(rows, kind.isList() ? "" : name));
+                Features.expect(
+                        step.name(),
+                        kind.isList() ? names.size() : 1,
+                        found(rows, kind.isList() ? "" : name));
             }
         }
         int change = !kind.isDdl() ? 0 : kind == Kind.CREATE ? calls : -calls;

@@ -45,12 +45,17 @@ record Commands(Features features, Postgres postgres) {
     void measure() throws Exception {
         measure(List.of("import"), 50, "tables", this::imports);
         measure(List.of("ranges"), 10, "tables", this::ranges);
-        measure(List.of("attach", "number", "audit", "dump", "restore"), 3_000, "rows", this::invoices);
+        measure(
+                List.of("attach", "number", "audit", "dump", "restore"),
+                3_000,
+                "rows",
+                this::invoices);
     }
 
     private void measure(List<String> commands, int full, String input, Scenario scenario)
             throws Exception {
-        List<String> selected = commands.stream().filter(each -> features.table.selects(name(each))).toList();
+        List<String> selected =
+                commands.stream().filter(each -> features.table.selects(name(each))).toList();
         if (selected.isEmpty()) {
             return;
         }
@@ -70,7 +75,8 @@ record Commands(Features features, Postgres postgres) {
     }
 
     /** Returns no times if a command or a check has failed. */
-    private Map<String, Double> seconds(List<String> commands, Scenario scenario, int size) throws Exception {
+    private Map<String, Double> seconds(List<String> commands, Scenario scenario, int size)
+            throws Exception {
         Map<String, Double> checked = new LinkedHashMap<>();
         features.part(
                 String.join(", ", commands) + " with an input of " + size,
@@ -90,10 +96,14 @@ record Commands(Features features, Postgres postgres) {
 
     private void imports(Session session, int tables) throws Exception {
         createTables(session, tables);
-        session.time("import", "--from", session.database(), "--margin=0", "--to", session.cluster());
+        session.time(
+                "import", "--from", session.database(), "--margin=0", "--to", session.cluster());
         String all = "SELECT sequencename FROM pg_sequences";
         List<String> names = Sql.rows(session.database(), all);
-        Features.expect("the imported sequences", Set.copyOf(names), Set.copyOf(Sql.rows(session.cluster(), all)));
+        Features.expect(
+                "the imported sequences",
+                Set.copyOf(names),
+                Set.copyOf(Sql.rows(session.cluster(), all)));
         String any = features.inputs.anyOf(names);
         Features.expect(any, Sql.next(session.database(), any), Sql.next(session.cluster(), any));
     }
@@ -103,7 +113,10 @@ record Commands(Features features, Postgres postgres) {
         String ids = session.file("ids", "database = " + session.database(), "sequences = *");
         session.time("ranges", session.cluster(), "--id-file", ids, "--apply");
         String bounded = "SELECT count(*) FROM pg_sequences WHERE max_value < " + Long.MAX_VALUE;
-        Features.expect("the sequences with a range", List.of("" + tables), Sql.rows(session.database(), bounded));
+        Features.expect(
+                "the sequences with a range",
+                List.of("" + tables),
+                Sql.rows(session.database(), bounded));
     }
 
     private void createTables(Session session, int tables) throws Exception {
@@ -113,7 +126,12 @@ record Commands(Features features, Postgres postgres) {
         Sql.execute(
                 session.database(),
                 features.inputs.names(tables).stream()
-                        .map(table -> Page.format(create, table, features.inputs.random().nextInt(1, 100)))
+                        .map(
+                                table ->
+                                        Page.format(
+                                                create,
+                                                table,
+                                                features.inputs.random().nextInt(1, 100)))
                         .collect(Collectors.joining()));
     }
 
@@ -142,7 +160,8 @@ record Commands(Features features, Postgres postgres) {
         session.time("attach", cluster, tableFile, options, "--apply", "--write-table-file", table);
         session.time("number", cluster, tableFile, "--once");
         String numbered = "SELECT count(DISTINCT tenant || code) FROM invoice";
-        Features.expect("the numbered rows", List.of("" + rows), Sql.rows(session.database(), numbered));
+        Features.expect(
+                "the numbered rows", List.of("" + rows), Sql.rows(session.database(), numbered));
         List<String> counters = List.of(series + "|" + rows + "|" + rows);
         Features.expect("the counters", counters, Sql.rows(cluster, COUNTERS));
 

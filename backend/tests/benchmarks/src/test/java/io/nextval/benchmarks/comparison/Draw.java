@@ -61,7 +61,8 @@ enum Draw {
             Nextval.forEach(nextval.url(), names, "CREATE SEQUENCE %s" + options);
         }
         boolean named = inSeries() || counters > 1;
-        Operation draw = inSeries() || !named ? operation(sql, http).on(first) : operation(sql, http);
+        Operation draw =
+                inSeries() || !named ? operation(sql, http).on(first) : operation(sql, http);
         boolean keyed = sql.contains("{key}");
         Callable<Client> clients = nextval.clients(port, this == LITERALS);
         return new Target(
@@ -76,7 +77,8 @@ enum Draw {
                             counter -> {
                                 String key = keyed ? keys.name() : "";
                                 String name = names.get(counter);
-                                long number = number(named ? drawing.run(name, key) : drawing.run(key));
+                                long number =
+                                        number(named ? drawing.run(name, key) : drawing.run(key));
                                 if (ended != null) {
                                     Features.expect(title, List.of("1"), ended.run(name, key));
                                 }

@@ -40,11 +40,17 @@ final class FeatureTable {
 
     /** Takes the seconds for each whole input, which are NaN after a failure. */
     void putTimes(Row row, double small, double large) throws IOException {
-        put(row, timed(row.small(), small), timed(row.small() * GROWTH, large), large / small / GROWTH);
+        put(
+                row,
+                timed(row.small(), small),
+                timed(row.small() * GROWTH, large),
+                large / small / GROWTH);
     }
 
     private static String timed(int size, double seconds) {
-        return Double.isNaN(seconds) ? Page.FAILED : Page.format("%,.0f · %.1f s", size / seconds, seconds);
+        return Double.isNaN(seconds)
+                ? Page.FAILED
+                : Page.format("%,.0f · %.1f s", size / seconds, seconds);
     }
 
     private void put(Row row, String small, String large, double slowdown) throws IOException {
@@ -56,7 +62,8 @@ final class FeatureTable {
                         row.name(),
                         Page.format("%,d %s", row.small(), row.input()),
                         row.unit(),
-small, large,
+                        small,
+                        large,
                         Page.cell(format, slowdown)));
     }
 

@@ -102,7 +102,9 @@ final class Features {
     }
 
     private List<Port> selected(Draw draw, String variant) {
-        return draw.ports().stream().filter(port -> table.selects(name(draw, variant, port))).toList();
+        return draw.ports().stream()
+                .filter(port -> table.selects(name(draw, variant, port)))
+                .toList();
     }
 
     private static String name(Draw draw, String variant, Port port) {

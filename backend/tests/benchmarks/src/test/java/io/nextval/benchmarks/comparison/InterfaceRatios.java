@@ -61,7 +61,12 @@ record InterfaceRatios(Features features, Postgres postgres) {
                     Pgbench ours = Pgbench.on(features.cluster().postgresUrlOfLeader(), sequence);
                     Pgbench theirs = Pgbench.on(postgres.url(), sequence);
                     int rounds = features.effort.rounds();
-                    compare(name, new Case(ours, clients, 1), new Case(theirs, clients, 1), 0, rounds);
+                    compare(
+                            name,
+                            new Case(ours, clients, 1),
+                            new Case(theirs, clients, 1),
+                            0,
+                            rounds);
                 });
     }
 
@@ -72,7 +77,12 @@ record InterfaceRatios(Features features, Postgres postgres) {
                 () -> {
                     try (Target ours = Pipelines.target(features.cluster().postgresUrlOfLeader());
                             Target theirs = Pipelines.target(postgres.url())) {
-                        compare(name, new Case(ours, 1, 1), new Case(theirs, 1, 1), 8, manyRounds());
+                        compare(
+                                name,
+                                new Case(ours, 1, 1),
+                                new Case(theirs, 1, 1),
+                                8,
+                                manyRounds());
                     }
                 });
     }

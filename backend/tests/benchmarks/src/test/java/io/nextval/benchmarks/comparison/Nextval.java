@@ -47,8 +47,9 @@ final class Nextval {
         nodes = IntStream.range(0, Servers.NODES).mapToObj(i -> prefix + i).toList();
         url =
                 clientPorts.stream()
-                        .map(Nextval::address)
-                        .collect(Collectors.joining(",", "jdbc:nextval://", "/public")) + credentials.map(Credentials::jdbcProperties).orElse("");
+                                .map(Nextval::address)
+                                .collect(Collectors.joining(",", "jdbc:nextval://", "/public"))
+                        + credentials.map(Credentials::jdbcProperties).orElse("");
         new ProcessBuilder(LAUNCHER, "prepare").inheritIO().start().waitFor();
         for (String node : nodes) {
             start(node);
@@ -67,7 +68,8 @@ final class Nextval {
     }
 
     private String leader() {
-        String query = "SELECT leader FROM nextval.groups WHERE group_id = 1 AND leader IS NOT NULL";
+        String query =
+                "SELECT leader FROM nextval.groups WHERE group_id = 1 AND leader IS NOT NULL";
         return Servers.await("a leader", () -> Sql.rows(url, query).get(0));
     }
 
@@ -83,7 +85,8 @@ final class Nextval {
     String postgresUrlOfLeader() {
         return "jdbc:postgresql://"
                 + address(postgresPorts.get(nodes.indexOf(leader())))
-                + "/nextval?user=nextval" + credentials.map(Credentials::postgresProperties).orElse("");
+                + "/nextval?user=nextval"
+                + credentials.map(Credentials::postgresProperties).orElse("");
     }
 
     /** Returns how to connect a client to the port of the node that leads now. */
@@ -103,16 +106,17 @@ final class Nextval {
             peers.add(nodes.get(i) + "=" + address(raftPorts.get(i)));
         }
         int index = nodes.indexOf(node);
-        List<String> command = new ArrayList<>(
-                List.of(
-                        LAUNCHER,
-                        "server",
-                        "--id=" + node,
-                        "--data=" + Servers.directory(node).toAbsolutePath(),
-                        "--listen=" + address(clientPorts.get(index)),
-                        "--http=" + address(httpPorts.get(index)),
-                        "--postgres=" + address(postgresPorts.get(index)),
-                        "--peers=" + peers));
+        List<String> command =
+                new ArrayList<>(
+                        List.of(
+                                LAUNCHER,
+                                "server",
+                                "--id=" + node,
+                                "--data=" + Servers.directory(node).toAbsolutePath(),
+                                "--listen=" + address(clientPorts.get(index)),
+                                "--http=" + address(httpPorts.get(index)),
+                                "--postgres=" + address(postgresPorts.get(index)),
+                                "--peers=" + peers));
         credentials.map(Credentials::serverOptions).ifPresent(command::addAll);
         servers.start(node, command);
     }

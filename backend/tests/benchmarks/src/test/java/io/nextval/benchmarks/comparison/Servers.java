@@ -62,7 +62,10 @@ final class Servers implements AutoCloseable {
         Path log = OUTPUT.resolve(name + ".log");
         try {
             Process process =
-                    new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
+                    new ProcessBuilder(command)
+                            .redirectErrorStream(true)
+                            .redirectOutput(log.toFile())
+                            .start();
             if (!process.waitFor(RUN_MINUTES_MAX, TimeUnit.MINUTES)) {
                 process.destroyForcibly();
             }
