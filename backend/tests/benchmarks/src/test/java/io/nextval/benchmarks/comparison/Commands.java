@@ -75,8 +75,7 @@ record Commands(Features features, Postgres postgres) {
     }
 
     /** Returns no times if a command or a check has failed. */
-    private Map<String, Double> seconds(List<String> commands, Scenario scenario, int size)
-            throws Exception {
+    private Map<String, Double> seconds(List<String> commands, Scenario scenario, int size) {
         Map<String, Double> checked = new LinkedHashMap<>();
         features.part(
                 String.join(", ", commands) + " with an input of " + size,

@@ -10,7 +10,6 @@ enum Draw {
     NEXTVAL("`nextval`", "nextval({sequence})", "next"),
     KEY("`number_for`", "number_for({sequence}, {key})", "next key={key}"),
     LITERALS("`number_for` with literals", "number_for({sequence}, {key})", ""),
-    CACHE("`nextval` with CACHE 1000", "nextval({sequence})", "next"),
     BLOCK(
             "a block of 100",
             "nextval({sequence}) FROM generate_series(1, " + Draw.BLOCK_SIZE + ")",
@@ -21,7 +20,9 @@ enum Draw {
             "next series={series}&on_date=2026-06-01"),
     CODE("`nextcode` with a key", Draw.CODE_SQL, Draw.CODE_HTTP),
     SETTLE("`nextcode`, then `settle`", Draw.CODE_SQL, Draw.CODE_HTTP),
-    VOID("`nextcode`, then `void`", Draw.CODE_SQL, Draw.CODE_HTTP);
+    VOID("`nextcode`, then `void`", Draw.CODE_SQL, Draw.CODE_HTTP),
+    /** This one is last, because dropping its sequences would wait for their leases. */
+    CACHE("`nextval` with CACHE 1000", "nextval({sequence})", "next");
 
     private static final int BLOCK_SIZE = 100;
     private static final String CODE_SQL =

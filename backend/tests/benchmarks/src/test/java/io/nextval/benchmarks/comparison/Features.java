@@ -39,6 +39,8 @@ final class Features {
         String versions;
         try (Postgres postgres = new Postgres()) {
             postgres.startAlone("features");
+            part("the catalog", new Catalog(this)::measure);
+            new Commands(this, postgres).measure();
             new InterfaceRatios(this, postgres).measure();
             for (Draw draw : Draw.values()) {
                 List<Port> ports = selected(draw, "");
@@ -46,8 +48,6 @@ final class Features {
                     part(draw.title, () -> draws(cluster(), draw, ports, ""));
                 }
             }
-            part("the catalog", new Catalog(this)::measure);
-            new Commands(this, postgres).measure();
             versions = (cluster == null ? "" : cluster.describe() + ", ") + postgres.describe();
         }
         servers.close();
@@ -66,15 +66,15 @@ final class Features {
         return cluster;
     }
 
-    void part(String name, Part part) throws Exception {
+    void part(String name, Part part) {
         long start = System.nanoTime();
         try {
+            if (cluster != null) {
+                cluster.dropSequences();
+            }
             part.measure();
         } catch (Exception e) {
             Comparison.report(name, e);
-        }
-        if (cluster != null) {
-            cluster.dropSequences();
         }
         System.out.println(Page.format("%s took %.0f s", name, (System.nanoTime() - start) / 1e9));
     }

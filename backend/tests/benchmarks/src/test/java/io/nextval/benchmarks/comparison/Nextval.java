@@ -24,7 +24,9 @@ import java.util.stream.IntStream;
 final class Nextval {
     static final String LAUNCHER =
             Path.of(System.getProperty("nextval.distribution", ""), "bin", "nextval").toString();
-    private static final int NAMES_PER_DROP = 250;
+
+    /** As many as fit into a statement, because each DROP of a sequence with CACHE waits anew. */
+    private static final int NAMES_PER_DROP = 3_000;
 
     private final Servers servers;
     private final List<Integer> clientPorts = FreePorts.next(Servers.NODES);
