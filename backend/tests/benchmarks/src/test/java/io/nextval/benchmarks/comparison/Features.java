@@ -16,6 +16,9 @@ final class Features {
 
     private static final int ROUNDS = 3;
 
+    /** Few enough that one statement drops the sequences of all targets. */
+    private static final int WARM_UP_COUNTERS = 50;
+
     final Effort effort;
     final FeatureTable table;
     final Inputs inputs = Inputs.fromSeed();
@@ -139,7 +142,7 @@ final class Features {
     }
 
     private void warmUp(Nextval nextval, List<Draw> draws, int seconds) throws Exception {
-        int counters = effort.size(Target.COUNTERS) / FeatureTable.GROWTH;
+        int counters = effort.size(WARM_UP_COUNTERS);
         List<Target> targets = new ArrayList<>();
         for (Draw draw : draws) {
             for (Port port : draw.ports()) {

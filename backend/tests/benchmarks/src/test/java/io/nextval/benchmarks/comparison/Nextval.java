@@ -25,8 +25,8 @@ final class Nextval {
     static final String LAUNCHER =
             Path.of(System.getProperty("nextval.distribution", ""), "bin", "nextval").toString();
 
-    /** As many as fit into a statement, because each DROP of a sequence with CACHE waits anew. */
-    private static final int NAMES_PER_DROP = 3_000;
+    /** The most that a statement may name. Each DROP of sequences with CACHE waits for leases. */
+    private static final int NAMES_PER_DROP = 1_000;
 
     private final Servers servers;
     private final List<Integer> clientPorts = FreePorts.next(Servers.NODES);
