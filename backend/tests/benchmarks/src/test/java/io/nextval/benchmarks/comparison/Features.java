@@ -17,7 +17,7 @@ final class Features {
     private static final int ROUNDS = 3;
 
     /** Few enough that one statement drops the sequences of all targets. */
-    private static final int WARM_UP_COUNTERS = 50;
+    private static final int WARM_UP_COUNTERS = 30;
 
     final Effort effort;
     final FeatureTable table;

@@ -25,8 +25,8 @@ final class Nextval {
     static final String LAUNCHER =
             Path.of(System.getProperty("nextval.distribution", ""), "bin", "nextval").toString();
 
-    /** The most that a statement may name. Each DROP of sequences with CACHE waits for leases. */
-    private static final int NAMES_PER_DROP = 1_000;
+    /** The names must fit into 16 KiB. Each DROP of sequences with CACHE waits for leases. */
+    private static final int NAMES_PER_DROP = 500;
 
     private final Servers servers;
     private final List<Integer> clientPorts = FreePorts.next(Servers.NODES);
