@@ -201,8 +201,9 @@ public final class ClientException extends Exception {
 
     /** The caller has stopped waiting for a request that may have been sent. */
     public static ClientException cancelled() {
+        String message = "canceling statement due to user request";
         return new ClientException(
-                "57014", Retry.UNKNOWN, "canceling statement due to user request");
+                new Failure("57014", Retry.UNKNOWN, message, PERHAPS_EXECUTED, "", 0));
     }
 
     public static ClientException internal(Throwable bug) {

@@ -17,9 +17,7 @@ public final class ClientLimits {
     /** Plans cached per client, apart from the following. */
     public static final int CACHED_PROGRAMS_MAX = 1_024;
 
-    /**
-     * Plans cached per client for draws, settlements, and statements with a name as a parameter.
-     */
+    /** Plans cached per client for plain draws, and short statements with a name as a parameter. */
     public static final int CACHED_BOUND_PROGRAMS_MAX = 8_192;
 
     /** Longest such statement, including the names. */

@@ -217,8 +217,8 @@ public final class PreparedProgram {
     }
 
     /**
-     * Whether a group's leader answers it with one row and the session needs no update, as for a
-     * draw by a server or a settlement. {@link Client#start} runs such a program.
+     * Whether a group's leader answers it with at most one row and the session needs no update, as
+     * for a draw by a server or a settlement. {@link Client#start} runs such a program.
      */
     public boolean isServerCall() {
         return isNumberOfKey()

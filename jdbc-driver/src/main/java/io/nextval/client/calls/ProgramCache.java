@@ -162,9 +162,7 @@ final class ProgramCache {
     }
 
     private static boolean isOfOneSequence(PreparedProgram program) {
-        return !program.names().isEmpty()
-                || program.shape() == PreparedProgram.Shape.ONE_VALUE
-                || program.isServerCall();
+        return !program.names().isEmpty() || program.shape() == PreparedProgram.Shape.ONE_VALUE;
     }
 
     /** An estimate; a short plan takes about a kilobyte. */

@@ -365,7 +365,9 @@ final class Conversation {
         draw.start();
     }
 
-    /** Gives the turn to a call that a server answers with one value, which needs no thread. */
+    /**
+     * Gives the turn to a call that a server answers with at most one value, which needs no thread.
+     */
     void call(PreparedProgram program, List<@Nullable Object> parameters, Next<Result> next)
             throws SQLException {
         CompletableFuture<Result> call =

@@ -324,18 +324,24 @@ final class QueryFlow {
                 program,
                 values,
                 result -> {
-                    ByteBuf out = output.buffer();
-                    int start = BackendWriter.beginRow(out, 1);
-                    ValueType.of(program.columns().get(0).typeName())
-                            .write(
-                                    out,
-                                    result.rows().get(0).get(0),
-                                    Portal.isBinary(portal.formats, 0),
-                                    session.zone());
-                    BackendWriter.endRow(out, start);
-                    completeOne(portal, rowsMax);
+                    if (result.rows().isEmpty()) {
+                        portal.completed = true;
+                        BackendWriter.commandComplete(output.buffer(), "SELECT 0");
+                    } else {
+                        writeRow(portal, program.columns().get(0), result.rows().get(0).get(0));
+                        completeOne(portal, rowsMax);
+                    }
                     next.run();
                 });
+    }
+
+    private void writeRow(Portal portal, ResultColumn column, @Nullable Object value)
+            throws SQLException {
+        ByteBuf out = output.buffer();
+        boolean binary = Portal.isBinary(portal.formats, 0);
+        int start = BackendWriter.beginRow(out, 1);
+        ValueType.of(column.typeName()).write(out, value, binary, session.zone());
+        BackendWriter.endRow(out, start);
     }
 
     /** The messages that have arrived may repeat the unnamed portal, and then share its draw. */
@@ -429,7 +435,9 @@ final class QueryFlow {
         conversation.later(next);
     }
 
-    /** The portal's program if it returns one value, as nearly all do, and needs no checks. */
+    /**
+     * The portal's program if it returns at most one value, as nearly all do, and needs no checks.
+     */
     private @Nullable PreparedProgram singleValue(Portal portal) throws SQLException {
         SqlText text = portal.statement.text();
         if (text == null

@@ -69,6 +69,20 @@ final class SharedDrawsIT {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"simple", "extended"})
+    void aCallWithoutAThreadMayReturnNoRow(String mode) throws SQLException {
+        try (Connection connection = node.connect("anna", "", "?preferQueryMode=" + mode);
+                Statement statement = connection.createStatement()) {
+            statement.execute("CREATE SEQUENCE " + mode + " START 900");
+            String forward = "SELECT setval('%1$s', 500) FROM %1$s WHERE last_value < 500";
+
+            for (int i = 0; i < 2; i++) {
+                assertThat(statement.executeQuery(forward.formatted(mode)).next()).isFalse();
+            }
+        }
+    }
+
     /** The session's currval is the last number that it was sent. */
     @Test
     void aCancelDuringASharedDrawStopsTheNextStatementAndLosesNoNumber() throws Exception {
