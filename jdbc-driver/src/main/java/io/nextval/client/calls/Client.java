@@ -196,7 +196,7 @@ public final class Client {
 
     /**
      * Starts a {@linkplain PreparedProgram#isServerCall call of a server}. It is for the server's
-     * ports; only retries take a thread. Once the deadline is cancelled, nothing more is sent.
+     * ports; only retries take a thread. Once the deadline is over, nothing more is sent.
      */
     public CompletableFuture<Result> start(
             PreparedProgram prepared,
@@ -210,25 +210,18 @@ public final class Client {
             KeyCall call = keyCall(prepared, parameters, zone, deadline);
             return PendingCall.start(
                     cluster.groupOf(slot),
-                    () -> deadline.isCancelled() ? null : call.offer(),
+                    () -> deadline.isOver() ? null : call.offer(),
                     retries,
-                    () -> {
-                        if (deadline.isCancelled()) {
-                            call.abandon();
-                            throw ClientException.cancelled();
-                        }
-                        return call.await();
-                    });
+                    () -> deadline.isOver() ? call.end() : call.await());
         }
         WriteRequest request = new CommandRequest(slot, text(prepared, parameters, zone));
         ExactlyOnceCall call = new ExactlyOnceCall(cluster, request, System.currentTimeMillis());
-        deadline.count();
         return PendingCall.start(
                 cluster.groupOf(slot),
-                () -> deadline.isCancelled() ? null : call.offer(),
+                () -> deadline.isOver() ? null : call.offer(),
                 retries,
                 () -> {
-                    Frame reply = deadline.isCancelled() ? null : call.run(deadline);
+                    Frame reply = deadline.isOver() ? null : call.run(deadline);
                     return result(replyOrTimeout(call, reply, deadline));
                 });
     }

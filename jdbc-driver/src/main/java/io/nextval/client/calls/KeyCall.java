@@ -241,6 +241,13 @@ public final class KeyCall {
                 earlier);
     }
 
+    /**
+     * As {@link #await} after the deadline: makes no attempt, but uses a reply that has arrived.
+     */
+    Result end() throws ClientException {
+        return result(lastReply(), this::lookUp);
+    }
+
     /** Stops waiting for the reply. The key may still get its number. */
     public void abandon() {
         Frame unused = call.giveUp();

@@ -35,7 +35,6 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -69,19 +68,7 @@ public final class Gateway implements AutoCloseable {
                     new LinkedBlockingQueue<>(ServerLimits.GATEWAY_CALLS_WAITING.asInt()),
                     new DefaultThreadFactory("gateway", true));
 
-    /**
-     * Retries draws, so that an outage of one group takes no thread from other statements. A
-     * session has one draw at a time.
-     */
-    private final ThreadPoolExecutor retries =
-            new ThreadPoolExecutor(
-                    ServerLimits.GATEWAY_CALLS.asInt(),
-                    ServerLimits.GATEWAY_CALLS.asInt(),
-                    10,
-                    TimeUnit.SECONDS,
-                    new LinkedBlockingQueue<>(),
-                    new DefaultThreadFactory("gateway-retry", true),
-                    new ThreadPoolExecutor.DiscardPolicy());
+    private final RetryThreads retries = new RetryThreads(ServerLimits.GATEWAY_CALLS.asInt());
 
     /**
      * Creates the gateway without connecting.
@@ -92,7 +79,6 @@ public final class Gateway implements AutoCloseable {
         this.own = new Endpoint(reachable(clientPort), clientPort.port());
         this.tls = tls.toCluster();
         threads.allowCoreThreadTimeOut(true);
-        retries.allowCoreThreadTimeOut(true);
     }
 
     /**
@@ -113,7 +99,7 @@ public final class Gateway implements AutoCloseable {
                 program.sequences().get(0),
                 count,
                 TimeUnit.MILLISECONDS.toNanos(millis),
-                retries,
+                retries.within(millis),
                 listener);
     }
 
@@ -128,9 +114,10 @@ public final class Gateway implements AutoCloseable {
             ZoneId zone,
             long millis) {
         Deadline deadline = Deadline.after(TimeUnit.MILLISECONDS.toNanos(millis));
+        deadline.count();
         try {
             CompletableFuture<Result> call =
-                    client.start(program, parameters, zone, deadline, retries);
+                    client.start(program, parameters, zone, deadline, retries.within(millis));
             var unused =
                     call.exceptionally(
                             failure -> {
@@ -151,8 +138,7 @@ public final class Gateway implements AutoCloseable {
                         : ClientException.internal(failure));
     }
 
-    /** Runs the retries of draws that began without a thread. It accepts every task. */
-    public Executor retries() {
+    public RetryThreads retries() {
         return retries;
     }
 

@@ -70,8 +70,11 @@ final class CallOperation {
         Long count = reply.call().count();
         if (count != null) {
             Deadline deadline = Deadline.after(TimeUnit.MILLISECONDS.toNanos(millis));
+            deadline.count();
             reply.after(
-                    program.sequences().get(0).start(count, deadline, gateway.retries()),
+                    program.sequences()
+                            .get(0)
+                            .start(count, deadline, gateway.retries().within(millis)),
                     granted ->
                             reply.take(
                                     granted.sequenceId(),

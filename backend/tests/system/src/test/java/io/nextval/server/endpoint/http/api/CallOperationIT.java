@@ -10,6 +10,7 @@ import io.nextval.server.config.HostPort;
 import io.nextval.server.config.NodeConfig;
 import io.nextval.server.endpoint.gateway.Gateway;
 import io.nextval.server.endpoint.gateway.GatewayUser;
+import io.nextval.server.endpoint.gateway.RetryThreads;
 import io.nextval.server.endpoint.http.AuthorizedRequest;
 import io.nextval.server.endpoint.http.HttpReply;
 import io.nextval.server.node.Node;
@@ -30,7 +31,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.function.IntFunction;
 
 /** Every kind of call over HTTP gives the same replies with and without a worker thread. */
@@ -73,7 +73,7 @@ final class CallOperationIT {
     private static void check(
             Gateway gateway, String options, String call, IntFunction<String> expected)
             throws Exception {
-        ThreadPoolExecutor retries = (ThreadPoolExecutor) gateway.retries();
+        RetryThreads retries = gateway.retries();
         try (Connection connection = gateway.open(USER, "http", 60_000);
                 Statement statement = connection.createStatement()) {
             statement.execute("CREATE SEQUENCE s " + options);
@@ -85,9 +85,9 @@ final class CallOperationIT {
                     .isEqualTo(expected.apply(1));
             // A draw continues on a thread if its reply is slow, as on a busy machine.
             long tasks = -1;
-            for (int n = 2; tasks != retries.getTaskCount(); n++) {
+            for (int n = 2; tasks != retries.tasks(); n++) {
                 assertThat(n).as("draws of %s that took a thread", call).isLessThan(DRAWS_MAX);
-                tasks = retries.getTaskCount();
+                tasks = retries.tasks();
                 assertThat(text(start(gateway, call, n).get())).isEqualTo(expected.apply(n));
             }
 
