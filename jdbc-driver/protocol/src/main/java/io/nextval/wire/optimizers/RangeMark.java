@@ -60,6 +60,13 @@ public record RangeMark(List<String> holders) {
                                         : names.stream().anyMatch(name -> name.endsWith(end)));
     }
 
+    /** Whether it names databases, and none of these. */
+    public boolean namesOnlyOthersThan(Collection<String> names) {
+        return !holders.isEmpty()
+                && holders.size() <= HOLDERS_MAX
+                && holders.stream().noneMatch(end -> names.stream().anyMatch(n -> n.endsWith(end)));
+    }
+
     /** Returns null if the comment has none. */
     public static @Nullable RangeMark of(@Nullable String comment) {
         Matcher mark = MARK.matcher(OptimizerList.of(comment).text());

@@ -63,8 +63,11 @@ record Cluster(Connection connection) {
                         "CREATE SEQUENCE IF NOT EXISTS %s INCREMENT %s START %s"
                                 .formatted(name.toSql(), increment, Sizes.plus(floor, 1)));
             }
-            if (read(name, null).last() < floor) {
-                statement.execute("SELECT advance(%s, %s)".formatted(literal(name), floor));
+            Issuer now = read(name, null);
+            if (now.definition() != null && now.last() < floor) {
+                // advance stops at the last step of the sequence that does not exceed its argument.
+                long past = Sizes.plus(floor, now.definition().increment() - 1);
+                statement.execute("SELECT advance(%s, %s)".formatted(literal(name), past));
             }
         }
         ClusterMark.set(connection, name, mark);

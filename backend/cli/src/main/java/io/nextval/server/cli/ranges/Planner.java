@@ -7,6 +7,7 @@ import io.nextval.server.cli.ranges.Plan.Move;
 import io.nextval.server.cli.ranges.Plan.Reason;
 import io.nextval.server.cli.ranges.Reading.Issuer;
 import io.nextval.sql.model.SequenceDefinition;
+import io.nextval.wire.optimizers.RangeMark;
 
 import org.jspecify.annotations.Nullable;
 
@@ -220,7 +221,12 @@ final class Planner {
                     .formatted(String.join(", ", reading.unread()));
         }
         SequenceDefinition definition = cluster.definition();
-        if (definition == null && records.stream().anyMatch(record -> hasIssued(cluster, record))) {
+        RangeMark mark = cluster.mark();
+        if (records.isEmpty() && mark != null && mark.namesOnlyOthersThan(reading.holders())) {
+            return "only databases that the id file lacks have its ranges. Add them to share their ids, or name another sequence in the file. If they are gone, run COMMENT ON SEQUENCE %s IS '%s' on the cluster"
+                    .formatted(reading.name().toSql(), RangeMark.REMOVAL);
+        } else if (definition == null
+                && records.stream().anyMatch(record -> hasIssued(cluster, record))) {
             // A new one would repeat the values that programs have drawn after the last range.
             return "the cluster's sequence was dropped or renamed; restore it, rename it back, or give its new name in the id file";
         } else if (reading.holdings().stream().anyMatch(each -> !each.member().reserved().isEmpty())

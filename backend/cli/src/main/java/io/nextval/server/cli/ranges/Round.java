@@ -198,6 +198,8 @@ final class Round implements AutoCloseable {
         if (group(name).members().isEmpty()) {
             checkExists(name);
             return;
+        } else if (wouldDuplicate(name)) {
+            return;
         }
         Set<Member> moved = new HashSet<>();
         for (int pass = 0; ; pass++) {
@@ -228,6 +230,26 @@ final class Round implements AutoCloseable {
                 return;
             }
         }
+    }
+
+    /** An import and the drivers put a sequence into public, whichever schema it comes from. */
+    private boolean wouldDuplicate(QualifiedName name) {
+        QualifiedName other = new QualifiedName("public", name.name());
+        try {
+            if (cluster == null
+                    || members.groups().containsKey(other)
+                    || cluster.read(other, null).definition() == null
+                    || cluster.mark(other) != null
+                    || cluster.read(name, null).definition() != null) {
+                return false;
+            }
+            findings.add(
+                    "the cluster has %1$s, but not %2$s, so a program that draws from it could repeat the ids of the ranges; name the columns below sequence = %1$s in the id file, or create %2$s on the cluster if the two are unrelated"
+                            .formatted(other, name));
+        } catch (SQLException e) {
+            clusterFailed(name, e);
+        }
+        return true;
     }
 
     /** The file may name a sequence that programs draw from, and that no database has. */

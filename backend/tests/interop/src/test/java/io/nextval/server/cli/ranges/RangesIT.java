@@ -247,6 +247,44 @@ final class RangesIT {
     }
 
     @Test
+    void repairsAClusterThatIsBehindWithAnIncrement() throws Exception {
+        shop.migrate(
+                "CREATE TABLE orders (id bigserial); ALTER SEQUENCE orders_id_seq INCREMENT 50");
+        shop.apply(0);
+        execute(shop.cluster, "ALTER SEQUENCE orders_id_seq RESTART WITH 1");
+
+        assertThat(shop.apply(1)).contains("was set back").doesNotContain("still needs");
+        shop.apply(0);
+    }
+
+    @Test
+    void anotherApplicationDoesNotJoinASequenceByItsName() throws Exception {
+        shop.migrate("CREATE TABLE orders (id bigserial)");
+        shop.list("sequences = *", eu);
+        shop.apply(0);
+        shop.list("sequences = *", us);
+
+        assertThat(shop.apply(1)).contains("only databases that the id file lacks");
+        assertThat(insert(us)).isEqualTo(1);
+
+        execute(shop.cluster, "COMMENT ON SEQUENCE orders_id_seq IS '[no ranges]'");
+        shop.apply(0);
+    }
+
+    @Test
+    void anImportedSequenceGetsNoSecondOneInItsDatabasesSchema() throws Exception {
+        shop.migrate("CREATE SCHEMA sales; CREATE TABLE sales.orders (id bigserial)");
+        execute(shop.cluster, "CREATE SEQUENCE orders_id_seq");
+
+        assertThat(shop.apply(1)).contains("sequence = public.orders_id_seq");
+        assertThat(rows(shop.cluster, "SELECT schema FROM nextval.sequences"))
+                .containsExactly("public");
+
+        execute(shop.cluster, "CREATE SCHEMA sales; CREATE SEQUENCE sales.orders_id_seq");
+        shop.apply(0);
+    }
+
+    @Test
     @Tag("nightly")
     void hiddenRowsAreRefusedWithTheRemedy() throws Exception {
         shop.migrate(
