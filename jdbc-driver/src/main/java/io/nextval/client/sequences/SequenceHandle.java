@@ -106,9 +106,9 @@ public final class SequenceHandle implements BlockSource {
         ExactlyOnceCall call = new ExactlyOnceCall(cluster, new NextRequest(this, count, true));
         return PendingCall.start(
                 cluster.groupOf(slot),
-                call::offer,
+                () -> deadline.isOver() ? null : call.offer(),
                 retries,
-                () -> all(count, call, call.run(deadline), deadline));
+                () -> all(count, call, deadline.isOver() ? null : call.run(deadline), deadline));
     }
 
     private Granted all(long count, ExactlyOnceCall call, @Nullable Frame inTime, Deadline deadline)

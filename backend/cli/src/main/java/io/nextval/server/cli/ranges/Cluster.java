@@ -1,6 +1,7 @@
 package io.nextval.server.cli.ranges;
 
 import io.nextval.jdbc.connection.NextvalConnection;
+import io.nextval.jdbc.queries.Jdbc;
 import io.nextval.rules.SqlQuotes;
 import io.nextval.server.cli.backup.live.Definitions;
 import io.nextval.server.cli.backup.live.LiveSequence;
@@ -27,6 +28,11 @@ record Cluster(Connection connection) {
 
     @Nullable RangeMark mark(QualifiedName name) throws SQLException {
         return ClusterMark.of(connection, name);
+    }
+
+    boolean has(QualifiedName name) throws SQLException {
+        String sql = "SELECT 1 FROM nextval.sequences WHERE schema = ? AND name = ?";
+        return Jdbc.hasRow(connection, sql, name.schema(), name.name());
     }
 
     Issuer read(QualifiedName name, @Nullable RangeMark mark) throws SQLException {

@@ -238,9 +238,11 @@ final class Round implements AutoCloseable {
         try {
             if (cluster == null
                     || members.groups().containsKey(other)
-                    || cluster.read(other, null).definition() == null
-                    || cluster.mark(other) != null
-                    || cluster.read(name, null).definition() != null) {
+                    || group(name).members().stream()
+                            .anyMatch(each -> RangeRecord.of(each.sequence().comment()) != null)
+                    || cluster.has(name)
+                    || !cluster.has(other)
+                    || cluster.mark(other) != null) {
                 return false;
             }
             findings.add(

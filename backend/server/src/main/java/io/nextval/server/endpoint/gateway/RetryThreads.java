@@ -33,7 +33,7 @@ public final class RetryThreads {
     /**
      * Returns the executor of a call whose deadline has just been started with this timeout. It
      * accepts every task. A task that is still queued at the deadline runs outside the pool, and
-     * then only reports the timeout.
+     * then no longer waits.
      */
     public Executor within(long millis) {
         long start = System.nanoTime();

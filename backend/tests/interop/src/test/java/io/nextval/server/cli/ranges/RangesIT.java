@@ -282,6 +282,7 @@ final class RangesIT {
 
         execute(shop.cluster, "CREATE SCHEMA sales; CREATE SEQUENCE sales.orders_id_seq");
         shop.apply(0);
+        execute(shop.cluster, "DROP SCHEMA sales CASCADE");
     }
 
     @Test
