@@ -1,16 +1,16 @@
 package io.nextval.benchmarks.comparison;
 
+import io.nextval.testkit.Seed;
+
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
 /** Generates names and keys from a seed. One thread at a time may use it. */
 record Inputs(SplittableRandom random) {
-    /** Uses a fresh seed, unless {@code -Dnextval.seed} gives one, and prints it. */
+    /** Prints the seed. The script {@code run} passes a fresh one. */
     static Inputs fromSeed() {
-        long seed = Long.getLong("nextval.seed", new SplittableRandom().nextLong(Long.MAX_VALUE));
-        System.out.println("seed " + seed);
-        return new Inputs(new SplittableRandom(seed));
+        return new Inputs(new SplittableRandom(Seed.next("features")));
     }
 
     /** Returns a generator for another thread. */
