@@ -23,7 +23,7 @@ final class LocalRanges {
     private static final int TIMEOUT_SECONDS = 5;
 
     /** Whether the sequence {@code s} has a range, or is about to get its first. */
-    private static final String CONDITION =
+    static final String CONDITION =
             "strpos(pg_catalog.obj_description(s.oid, 'pg_class'), '" + RECORD + "') > 0";
 
     private static final String SEQUENCES =

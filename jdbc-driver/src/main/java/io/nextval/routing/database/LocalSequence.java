@@ -93,12 +93,17 @@ public record LocalSequence(BigInteger first, BigInteger last) {
         return increment > 0 ? first.max(last) : first.min(last);
     }
 
-    private static @Nullable LocalSequence ofPostgres(Connection database, NamedSequence name)
-            throws SQLException {
+    /** Returns the name that PostgreSQL would have looked up. */
+    static String inPostgres(NamedSequence name) {
         String schema = name.qualifier();
         String prefix = schema == null ? "" : SqlQuotes.identifier(schema) + '.';
+        return prefix + SqlQuotes.identifier(name.global().name());
+    }
+
+    private static @Nullable LocalSequence ofPostgres(Connection database, NamedSequence name)
+            throws SQLException {
         try (PreparedStatement query = database.prepareStatement(POSTGRESQL)) {
-            query.setString(1, prefix + SqlQuotes.identifier(name.global().name()));
+            query.setString(1, inPostgres(name));
             try (ResultSet row = query.executeQuery()) {
                 if (!row.next()) {
                     return null;

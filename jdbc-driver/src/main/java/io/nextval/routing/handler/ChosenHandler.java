@@ -105,7 +105,7 @@ final class ChosenHandler extends StatementHandler {
         ResultSet rows;
         if (route instanceof Route.LastDrawn last) {
             rows =
-                    connection.cluster().drewLast()
+                    connection.lastDraws().isLastGlobal()
                             ? cluster(last.clusterSql(), false)
                             : prepared.executeQuery();
         } else if (route instanceof Route.SetFromQuery set) {

@@ -89,7 +89,7 @@ final class ClusterHandler extends Handler implements Interruptible {
                                     .orElse(null)
                             : call(real, method, args);
             if (draws && name.startsWith("execute")) {
-                connection.cluster().drewLast(true);
+                connection.lastDraws().drewGlobally(route.drawn());
             }
             if (name.startsWith("execute")) {
                 route.drawn().forEach(connection.locals()::drew);
@@ -100,17 +100,20 @@ final class ClusterHandler extends Handler implements Interruptible {
                     && e instanceof BatchUpdateException batch
                     && Arrays.stream(batch.getUpdateCounts())
                             .anyMatch(count -> count != PreparedStatement.EXECUTE_FAILED)) {
-                connection.cluster().drewLast(true);
+                connection.lastDraws().drewGlobally(route.drawn());
             }
             throw RoutingErrors.ofCluster(e);
         }
     }
 
-    /** Refuses a statement that would lead to repeated numbers. */
+    /** Refuses a statement that would lead to repeated numbers, or return an outdated one. */
     private void check() throws SQLException {
         NewSequence created = route.created();
         if (created != null) {
             connection.locals().beforeCreate(created, this);
+        }
+        for (NamedSequence sequence : route.current()) {
+            connection.lastDraws().requireCurrentGlobal(sequence);
         }
         for (NamedSequence sequence : route.drawn()) {
             connection.locals().beforeDraw(sequence, this);

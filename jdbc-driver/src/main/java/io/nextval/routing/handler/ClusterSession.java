@@ -41,7 +41,6 @@ public final class ClusterSession {
     private final ReentrantLock opening = new ReentrantLock();
     private volatile @Nullable Connection connection;
     private volatile boolean closed;
-    private volatile boolean drewLast;
     private volatile boolean readOnly;
     private volatile int networkTimeoutMillis = -1;
 
@@ -224,7 +223,6 @@ public final class ClusterSession {
                 by.ended();
             }
         }
-        drewLast = true;
         return numbers;
     }
 
@@ -246,15 +244,6 @@ public final class ClusterSession {
         }
     }
 
-    /** Returns whether this connection's last known draw came from the cluster. */
-    boolean drewLast() {
-        return drewLast;
-    }
-
-    void drewLast(boolean here) {
-        drewLast = here;
-    }
-
     void setReadOnly(boolean on) throws SQLException {
         readOnly = on;
         Connection known = connection;
@@ -273,7 +262,6 @@ public final class ClusterSession {
 
     /** Discards the session's sequence state, after a DISCARD in the database. */
     void discard() throws SQLException {
-        drewLast = false;
         Connection known = connection;
         if (known != null) {
             try (PreparedStatement statement = known.prepareStatement("DISCARD SEQUENCES")) {

@@ -46,6 +46,7 @@ public final class ConnectionHandler extends Handler implements GlobalSequences 
     private final @Nullable ListedNames unordered;
     private final LocalSequenceCheck locals;
     private final OptimizerCheck optimizers;
+    private final LastDraws lastDraws;
 
     public ConnectionHandler(
             RoutingUrl url,
@@ -58,6 +59,7 @@ public final class ConnectionHandler extends Handler implements GlobalSequences 
         this.unordered = url.unordered();
         this.locals = new LocalSequenceCheck(this, url);
         this.optimizers = new OptimizerCheck(cluster, url.optimizer());
+        this.lastDraws = new LastDraws(this);
         this.real = real;
         this.router = router;
         this.cluster = cluster;
@@ -89,6 +91,10 @@ public final class ConnectionHandler extends Handler implements GlobalSequences 
 
     OptimizerCheck optimizers() {
         return optimizers;
+    }
+
+    LastDraws lastDraws() {
+        return lastDraws;
     }
 
     ListCheck check() {

@@ -1,5 +1,6 @@
 package io.nextval.routing.handler;
 
+import io.nextval.routing.text.NamedSequence;
 import io.nextval.routing.text.NumberedText;
 import io.nextval.routing.text.SequenceCall;
 import io.nextval.routing.url.GlobalName;
@@ -22,7 +23,12 @@ final class Numbers {
      *
      * @return the values, indexed by row and then by call
      */
-    static long[][] draw(NumberedText text, int rows, ClusterSession cluster, DrawingStatement by)
+    static long[][] draw(
+            NumberedText text,
+            int rows,
+            ClusterSession cluster,
+            LastDraws lastDraws,
+            DrawingStatement by)
             throws SQLException {
         List<NumberedText.Place> numbers = text.numbers();
         Map<GlobalName, Integer> wanted = new LinkedHashMap<>();
@@ -32,7 +38,7 @@ final class Numbers {
                 wanted.merge(Objects.requireNonNull(call.sequence()), rows, Math::addExact);
             }
         }
-        Session before = new Session(text, cluster, by);
+        Session before = new Session(text, cluster, lastDraws, by);
         Map<GlobalName, long[]> drawn = new HashMap<>();
         for (Map.Entry<GlobalName, Integer> each : wanted.entrySet()) {
             drawn.put(each.getKey(), cluster.next(each.getKey(), each.getValue(), by));
@@ -80,7 +86,7 @@ final class Numbers {
         private final Map<GlobalName, Long> current = new HashMap<>();
         private long last;
 
-        Session(NumberedText text, ClusterSession cluster, DrawingStatement by)
+        Session(NumberedText text, ClusterSession cluster, LastDraws lastDraws, DrawingStatement by)
                 throws SQLException {
             List<NumberedText.Place> numbers = text.numbers();
             boolean drawn = false;
@@ -97,12 +103,14 @@ final class Numbers {
                     case CURRENT -> {
                         boolean later = call.standardForm() && isDrawn(numbers, sequence);
                         if (sequence != null && !current.containsKey(sequence) && !later) {
+                            lastDraws.requireCurrentGlobal(
+                                    new NamedSequence(call.name().qualifier(), sequence));
                             current.put(sequence, cluster.current(sequence));
                         }
                     }
                     default -> {
                         if (!drawn) {
-                            last = cluster.drewLast() ? cluster.last() : by.lastLocally();
+                            last = lastDraws.isLastGlobal() ? cluster.last() : by.lastLocally();
                         }
                     }
                 }

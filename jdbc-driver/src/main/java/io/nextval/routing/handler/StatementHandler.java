@@ -86,6 +86,7 @@ class StatementHandler extends Handler implements DrawingStatement {
             }
             case "executeBatch", "executeLargeBatch" -> {
                 warnings.publish();
+                connection.lastDraws().beforeStatement();
                 Object counts = call(real, method, args);
                 if (batchDefinesColumns) {
                     batchDefinesColumns = false;
@@ -123,6 +124,7 @@ class StatementHandler extends Handler implements DrawingStatement {
         closeInstead();
         Route route = connection.route(sql);
         if (route instanceof Route.Local local) {
+            connection.lastDraws().beforeStatement();
             Object result = call(real, method, args);
             ranLocally(local, sql);
             return ResultHandler.wrap(result, proxy);
@@ -185,7 +187,12 @@ class StatementHandler extends Handler implements DrawingStatement {
         for (NamedSequence sequence : text.drawn()) {
             connection.locals().beforeDraw(sequence, this);
         }
-        long[][] numbers = Numbers.draw(text, rows, connection.cluster(), this);
+        LastDraws lastDraws = connection.lastDraws();
+        long[][] numbers = Numbers.draw(text, rows, connection.cluster(), lastDraws, this);
+        lastDraws.beforeStatement();
+        if (!text.drawn().isEmpty()) {
+            lastDraws.drewGlobally(text.drawn());
+        }
         text.drawn().forEach(connection.locals()::drew);
         return numbers;
     }
@@ -207,7 +214,7 @@ class StatementHandler extends Handler implements DrawingStatement {
 
     final void ranLocally(Route.Local local, String sql) throws SQLException {
         if (local.draws()) {
-            connection.cluster().drewLast(false);
+            connection.lastDraws().drewLocally();
             connection.check().drewLocally();
         }
         if (connection.check().isAffectedBy(sql)) {
@@ -216,6 +223,7 @@ class StatementHandler extends Handler implements DrawingStatement {
         char first = sql.isEmpty() ? 0 : sql.charAt(0);
         if ((first == 'd' || first == 'D' || first <= ' ')
                 && sql.stripLeading().regionMatches(true, 0, "discard ", 0, 8)) {
+            connection.lastDraws().drewLocally();
             connection.cluster().discard();
         }
     }

@@ -21,13 +21,18 @@ public sealed interface Route {
      *
      * @param draws whether it draws or sets a number
      * @param drawn the sequences from which it takes new numbers
+     * @param current the sequences whose {@code currval} it reads before any draw
      * @param created the sequence that it creates, or null
      */
     record ToCluster(
-            String sql, boolean draws, List<NamedSequence> drawn, @Nullable NewSequence created)
+            String sql,
+            boolean draws,
+            List<NamedSequence> drawn,
+            List<NamedSequence> current,
+            @Nullable NewSequence created)
             implements Route {
         public ToCluster(String sql, boolean draws) {
-            this(sql, draws, List.of(), null);
+            this(sql, draws, List.of(), List.of(), null);
         }
     }
 

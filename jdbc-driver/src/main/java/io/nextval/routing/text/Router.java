@@ -136,7 +136,12 @@ public final class Router {
             String standalone = Standalone.read(sql.forCluster(), ours);
             if (standalone != null) {
                 boolean draws = ours.stream().anyMatch(Router::changesLastValue);
-                return new Route.ToCluster(standalone, draws, SequenceCall.drawn(sql, ours), null);
+                return new Route.ToCluster(
+                        standalone,
+                        draws,
+                        SequenceCall.drawn(sql, ours),
+                        SequenceCall.current(ours),
+                        null);
             }
             Route set = set(sql, ours);
             if (set != null) {

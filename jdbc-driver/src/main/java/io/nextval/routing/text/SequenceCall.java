@@ -4,6 +4,7 @@ import io.nextval.routing.url.GlobalName;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -68,6 +69,21 @@ public record SequenceCall(
             }
         }
         return List.copyOf(drawn);
+    }
+
+    /** Returns the global sequences whose current value these calls read before any draw. */
+    static List<NamedSequence> current(List<SequenceCall> calls) {
+        Set<NamedSequence> current = new LinkedHashSet<>();
+        Set<GlobalName> drawn = new HashSet<>();
+        for (SequenceCall call : calls) {
+            GlobalName sequence = call.sequence();
+            if (sequence != null && call.kind == Kind.NEXT) {
+                drawn.add(sequence);
+            } else if (sequence != null && call.kind == Kind.CURRENT && !drawn.contains(sequence)) {
+                current.add(new NamedSequence(call.name.qualifier(), sequence));
+            }
+        }
+        return List.copyOf(current);
     }
 
     boolean isListed() {

@@ -133,7 +133,7 @@ public final class SequenceCommand {
         String text = splice.rest();
         boolean several = global.size() > 1 && sql.isWord(0, "drop");
         return new Route.ToCluster(
-                several ? dropOfSeveral(text, names) : text, false, List.of(), created);
+                several ? dropOfSeveral(text, names) : text, false, List.of(), List.of(), created);
     }
 
     private boolean isRename(int index) {

@@ -113,6 +113,50 @@ final class PostgresIT {
     }
 
     @Test
+    void lastvalIsRefusedIfAColumnDefaultMayHaveDrawnLater() throws SQLException {
+        connection.setAutoCommit(false);
+        Numbers.run(connection, "CREATE TEMP TABLE notes (id serial, n bigint)");
+        Numbers.of(connection, "SELECT nextval('orders')");
+        Numbers.run(connection, "INSERT INTO t VALUES (1)");
+        assertThat(Numbers.of(connection, "SELECT lastval()")).containsExactly(100L);
+
+        for (String insert : List.of("DEFAULT VALUES", "(n) VALUES (currval('orders'))")) {
+            Numbers.of(connection, "SELECT nextval('orders')");
+            Numbers.run(connection, "INSERT INTO notes " + insert);
+            for (String query : List.of("SELECT lastval()", "SELECT 1 + lastval()")) {
+                assertThatThrownBy(() -> Numbers.of(connection, query))
+                        .hasFieldOrPropertyWithValue("SQLState", "0AX00")
+                        .hasMessageContaining("RETURNING");
+            }
+        }
+        assertThat(Numbers.of(connection, "SELECT currval('orders')")).containsExactly(102L);
+        connection.rollback();
+    }
+
+    @Test
+    void currvalIsRefusedIfTheRangeMayHaveGivenALaterValue() throws SQLException {
+        try (Connection database = postgres.getPostgresDatabase().getConnection()) {
+            Numbers.run(
+                    database,
+                    "CREATE SEQUENCE orders START 50 MAXVALUE 60 OWNED BY t.id",
+                    "COMMENT ON SEQUENCE orders IS '[nextval range: 49 to 61 of public/orders, …]'",
+                    "ALTER TABLE t ALTER id SET DEFAULT nextval('orders')");
+        }
+        Numbers.of(connection, "SELECT nextval('orders')");
+        Numbers.run(connection, "INSERT INTO t VALUES (1)");
+        assertThat(Numbers.of(connection, "SELECT currval('orders')")).containsExactly(100L);
+
+        Numbers.run(connection, "INSERT INTO t DEFAULT VALUES");
+        for (String query :
+                List.of("SELECT currval('orders')", "SELECT currval('orders') FROM t")) {
+            assertThatThrownBy(() -> Numbers.of(connection, query))
+                    .hasFieldOrPropertyWithValue("SQLState", "0AX00");
+        }
+        Numbers.run(connection, "INSERT INTO t VALUES (nextval('orders'))");
+        assertThat(Numbers.of(connection, "SELECT currval('orders')")).containsExactly(101L);
+    }
+
+    @Test
     void currvalAndLastvalTrackThisConnectionsLocalAndGlobalDraws() throws SQLException {
         assertThatThrownBy(() -> Numbers.of(connection, "SELECT lastval()"))
                 .hasFieldOrPropertyWithValue("SQLState", "55000");
