@@ -3,6 +3,8 @@ package io.nextval.server.cli.ids;
 import io.nextval.jdbc.queries.Jdbc;
 import io.nextval.server.cli.backup.live.Definitions;
 import io.nextval.server.cli.backup.live.LiveSequence;
+import io.nextval.server.cli.backup.position.MarginRule;
+import io.nextval.server.cli.backup.position.Rate;
 import io.nextval.sql.Parser;
 import io.nextval.sql.error.SqlException;
 import io.nextval.sql.model.QualifiedName;
@@ -18,6 +20,7 @@ import java.io.IOException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -118,7 +121,8 @@ public final class IdRepair {
                                             String.join("; ", found.report())));
         }
         IdEvidence to = rule.after(found.stored(), found.report());
-        return new Move(name, rule.mayRepeat(found.stored()), to, null);
+        boolean isNeeded = rule.mayRepeat(found.stored());
+        return new Move(name, isNeeded, isNeeded ? withMargin(name, definition, to) : to, null);
     }
 
     /** The sequence starts beyond its ranges, because a client may draw from it at once. */
@@ -129,9 +133,33 @@ public final class IdRepair {
         } catch (SqlException e) {
             throw ids.line(name).refusal(String.valueOf(e.getMessage()));
         }
-        IdEvidence to = ids.evidence(name, definition, null, definition.start(), false);
+        IdEvidence to =
+                withMargin(
+                        name,
+                        definition,
+                        ids.evidence(name, definition, null, definition.start(), false));
         return new Move(
                 name, true, to, creation + " START " + (to.lastValue() + definition.increment()));
+    }
+
+    /**
+     * A cluster that is behind a range has also lost the values that it issued after that range.
+     * Running applications may hold those, and the next range would contain them.
+     */
+    private IdEvidence withMargin(
+            QualifiedName name, SequenceDefinition definition, IdEvidence to) {
+        if (!ids.hasRanges(name)) {
+            return to;
+        }
+        MarginRule.Known known =
+                new MarginRule.Known(
+                        definition, to.lastValue(), true, false, Rate.NONE, Duration.ZERO, 0);
+        long margin = MarginRule.DEFAULT.of(name, known, to.valuesLeft()).values();
+        long skipped = Math.min(margin, known.valuesLeft());
+        List<String> report = new ArrayList<>(to.columns());
+        report.add("a margin for the ids that running applications hold: " + skipped + " values");
+        return new IdEvidence(
+                to.lastValue() + skipped * definition.increment(), true, null, report);
     }
 
     private void apply(Move move) throws SQLException {

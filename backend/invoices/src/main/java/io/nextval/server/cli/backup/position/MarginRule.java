@@ -78,7 +78,7 @@ public record MarginRule(
         }
 
         /** How many values it can still issue, at most 64 bits; with counters, a new one. */
-        long valuesLeft() {
+        public long valuesLeft() {
             if (definition.cycle()) {
                 return Long.MAX_VALUE;
             }

@@ -318,7 +318,7 @@ final class RangeRestoreIT {
         run(0, "reconcile", NEW, idFile());
 
         assertThat(run(0, "reconcile", NEW, idFile())).contains("is already past");
-        assertThat(next(NEW, ORDERS)).isEqualTo(END + 1);
+        assertThat(next(NEW, ORDERS)).isEqualTo(END + MARGIN + 1);
         assertThat(isMarked(NEW)).isTrue();
     }
 
@@ -378,7 +378,7 @@ final class RangeRestoreIT {
         run(0, "reconcile", NEW, idFile());
         assertThat(run(0, "import", both)).contains("left alone");
         assertThat(Files.exists(caps) ? Files.readString(caps) : "").doesNotContain(ORDERS);
-        assertThat(next(NEW, ORDERS)).isEqualTo(END + 1);
+        assertThat(next(NEW, ORDERS)).isEqualTo(END + MARGIN + 1);
     }
 
     @Test
