@@ -64,6 +64,7 @@ record Catalog(
                 1,
                 null,
                 true,
+                false,
                 column,
                 List.of());
     }

@@ -46,6 +46,27 @@ record Cluster(Connection connection) {
         return new Issuer(id(), definition, at.called() ? at.value() : at.value() - 1, mark);
     }
 
+    /** Returns the statements that would let the user create a sequence; null if it needs none. */
+    @Nullable String grantsToCreate(QualifiedName name) throws SQLException {
+        String schema = Objects.requireNonNull(name.schema());
+        String user = connection.getMetaData().getUserName();
+        String grant =
+                "GRANT CREATE ON SCHEMA %s TO %s"
+                        .formatted(SqlQuotes.identifier(schema), SqlQuotes.identifier(user));
+        if (hasSchema(schema)) {
+            String sql = "SELECT has_schema_privilege(?, 'CREATE')";
+            return Jdbc.one(connection, sql, row -> row.getBoolean(1), schema) ? null : grant;
+        }
+        String ordinary = "SELECT 1 FROM pg_roles WHERE rolname = ? AND NOT rolsuper";
+        return Jdbc.hasRow(connection, ordinary, user)
+                ? "CREATE SCHEMA " + SqlQuotes.identifier(schema) + "; " + grant
+                : null;
+    }
+
+    private boolean hasSchema(String schema) throws SQLException {
+        return Jdbc.hasRow(connection, "SELECT 1 FROM pg_namespace WHERE nspname = ?", schema);
+    }
+
     /**
      * Creates a sequence if it is missing, moves it above the floor, and then marks it.
      *
@@ -55,15 +76,10 @@ record Cluster(Connection connection) {
             throws SQLException {
         try (Statement statement = connection.createStatement()) {
             if (Definitions.of(connection, name) == null) {
-                String schema = SqlQuotes.identifier(Objects.requireNonNull(name.schema()));
-                try (ResultSet found = connection.getMetaData().getSchemas()) {
-                    boolean exists = false;
-                    while (found.next()) {
-                        exists |= found.getString(1).equals(name.schema());
-                    }
-                    if (!exists) { // IF NOT EXISTS alone would require the privilege to create it.
-                        statement.execute("CREATE SCHEMA IF NOT EXISTS " + schema);
-                    }
+                String schema = Objects.requireNonNull(name.schema());
+                if (!hasSchema(schema)) { // IF NOT EXISTS alone would require a superuser.
+                    statement.execute(
+                            "CREATE SCHEMA IF NOT EXISTS " + SqlQuotes.identifier(schema));
                 }
                 statement.execute(
                         "CREATE SEQUENCE IF NOT EXISTS %s INCREMENT %s START %s"
@@ -104,6 +120,21 @@ record Cluster(Connection connection) {
             }
             return new Span(first, first + size - 1);
         }
+    }
+
+    static boolean isOutage(SQLException e) {
+        return String.valueOf(e.getSQLState()).matches("(08|57|40|NV).*");
+    }
+
+    /** Describes the failure of a statement about a sequence. */
+    static String failure(QualifiedName name, SQLException e) {
+        String message = String.valueOf(e.getMessage()).replaceAll("\\s*\\R\\s*", " ");
+        String text =
+                "the cluster has failed for %s: %s (%s)".formatted(name, message, e.getSQLState());
+        return "42501".equals(e.getSQLState())
+                ? "%s; as a superuser of the cluster, run ALTER SEQUENCE %s OWNER TO the command's user"
+                        .formatted(text, name.toSql())
+                : text;
     }
 
     private static String literal(QualifiedName name) {

@@ -1,5 +1,6 @@
 package io.nextval.server.cli.ranges;
 
+import io.nextval.server.cli.ids.IdSection;
 import io.nextval.server.cli.ids.LocalColumn;
 import io.nextval.server.cli.ids.LocalSequence;
 import io.nextval.server.cli.ids.RangeRecord;
@@ -49,7 +50,7 @@ final class Members {
         }
         Names names = new Names(catalogs.values());
         catalogs.values().forEach(catalog -> addMembers(catalog, names));
-        catalogs.values().forEach(catalog -> checkOthers(catalog, names));
+        catalogs.forEach((database, catalog) -> checkOthers(database.section(), catalog, names));
         groups.values().forEach(group -> down.forEach(each -> group.unread().add(each.toString())));
         if (groups.isEmpty() && down.isEmpty()) {
             findings.add(
@@ -116,11 +117,12 @@ final class Members {
                         });
     }
 
-    private void checkOthers(Catalog catalog, Names names) {
+    private void checkOthers(IdSection section, Catalog catalog, Names names) {
         for (LocalSequence other : catalog.file().others()) {
             RangeRecord record = RangeRecord.of(other.comment());
             QualifiedName elsewhere = names.of(other);
             String shown = other.name() + " in " + catalog.identity().site().shown();
+            boolean isOfReserve = "id_reserve".equals(other.name().schema());
             if (record != null) {
                 leaveOut(
                         record.sequence(),
@@ -131,7 +133,11 @@ final class Members {
                         elsewhere,
                         shown,
                         "is not in the id file, unlike the sequence of that name or column in another database; select it in all databases or in none");
-            } else if (!"id_reserve".equals(other.name().schema())) {
+            } else if (!isOfReserve && section.lacksColumnsOf(other)) {
+                findings.add(
+                        "%s has no range, because no column owns it, so its ids can repeat those of another database; give it OWNED BY, name its columns below sequence = %s in the id file, or exclude it there"
+                                .formatted(shown, other.name()));
+            } else if (!isOfReserve) {
                 unserved.add(other.name().toSql());
             }
         }

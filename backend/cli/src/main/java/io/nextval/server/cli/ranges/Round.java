@@ -82,22 +82,10 @@ final class Round implements AutoCloseable {
             throw e;
         }
         findings.addAll(members.findings());
-        if (!hasIssuedAny()) {
-            members.groups().forEach(this::checkCluster);
+        if (this.cluster != null && !new ClusterCheck(this.cluster, members, findings).passes()) {
+            this.cluster = null;
         }
         members.renamed().forEach(this::checkName);
-    }
-
-    private boolean hasIssuedAny() {
-        try {
-            String id = cluster == null ? null : cluster.id();
-            return members.groups().values().stream()
-                    .flatMap(group -> group.members().stream())
-                    .map(member -> RangeRecord.of(member.sequence().comment()))
-                    .anyMatch(record -> record != null && record.cluster().equals(id));
-        } catch (SQLException e) {
-            return false;
-        }
     }
 
     /** A table that was rebuilt under another name has brought its own sequence of the cluster. */
@@ -110,32 +98,6 @@ final class Round implements AutoCloseable {
             }
         } catch (SQLException e) {
             clusterFailed(own, e);
-        }
-    }
-
-    /**
-     * Another cluster would give ranges whose ids the right one still issues to programs. Its
-     * successor is marked and above every range, because a restore or a reconcile has put it there.
-     */
-    private void checkCluster(QualifiedName name, Group group) {
-        for (Member member : group.members()) {
-            RangeRecord record = RangeRecord.of(member.sequence().comment());
-            Cluster issuer = cluster;
-            try {
-                if (issuer != null
-                        && record != null
-                        && record.databaseOid() == member.site().oid()
-                        && !record.cluster().equals(issuer.id())
-                        && !issuer.read(name, issuer.mark(name)).isPast(record)) {
-                    findings.add(
-                            "%s has its range from the cluster %s, and this is %s; correct the URL. If this cluster replaces that one, first restore its backup with the id file, or run nextval reconcile if it has none"
-                                    .formatted(member, record.cluster(), issuer.id()));
-                    cluster = null;
-                }
-            } catch (SQLException e) {
-                clusterFailed(name, e);
-                cluster = null;
-            }
         }
     }
 
@@ -218,7 +180,8 @@ final class Round implements AutoCloseable {
                                     + " has reached the end of its range, so inserts may have failed; use --reserve before a bulk load");
                 }
             }
-            if (mode == Mode.INSPECT
+            if (!mayCreate(reading, plan)
+                    || mode == Mode.INSPECT
                     || plan.changesNothing()
                     || pass == PASSES_MAX
                     || !apply(reading, plan, moved)) {
@@ -230,6 +193,29 @@ final class Round implements AutoCloseable {
                 return;
             }
         }
+    }
+
+    /** Returns false if the plan needs a new sequence, which the cluster's user cannot create. */
+    private boolean mayCreate(Reading reading, Plan plan) {
+        Reading.Issuer known = reading.cluster();
+        if (cluster == null
+                || plan.floor() == null
+                || known == null
+                || known.definition() != null) {
+            return true;
+        }
+        try {
+            String grants = cluster.grantsToCreate(reading.name());
+            if (grants == null) {
+                return true;
+            }
+            findings.add(
+                    "the cluster's user cannot create %s; as a superuser of the cluster, run %s"
+                            .formatted(reading.name(), grants));
+        } catch (SQLException e) {
+            clusterFailed(reading.name(), e);
+        }
+        return false;
     }
 
     /** An import and the drivers put a sequence into public, whichever schema it comes from. */
@@ -505,13 +491,8 @@ final class Round implements AutoCloseable {
 
     /** An outage ends the use of the cluster in this round, because each call would wait for it. */
     private void clusterFailed(QualifiedName name, SQLException e) {
-        findings.add(
-                "the cluster has failed for %s: %s (%s)"
-                        .formatted(
-                                name,
-                                String.valueOf(e.getMessage()).replaceAll("\\s*\\R\\s*", " "),
-                                e.getSQLState()));
-        if (String.valueOf(e.getSQLState()).matches("(08|57|40|NV).*")) {
+        findings.add(Cluster.failure(name, e));
+        if (Cluster.isOutage(e)) {
             cluster = null;
         }
     }

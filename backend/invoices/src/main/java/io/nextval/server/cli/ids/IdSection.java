@@ -59,6 +59,14 @@ public final class IdSection {
         return patterns != null && patterns.select(sequence);
     }
 
+    /** Whether a pattern matches a sequence of the user, but cannot tell its columns. */
+    public boolean lacksColumnsOf(LocalSequence sequence) {
+        return patterns != null
+                && sequence.owner() == null
+                && !sequence.isOfExtension()
+                && patterns.match(sequence);
+    }
+
     /** Returns the exclusions without a wildcard, and whether each matches in the database. */
     public Map<String, Boolean> exclusions(ResolvedFile file) {
         return patterns == null ? Map.of() : patterns.matches(file.sequences());

@@ -118,7 +118,14 @@ public record LocalCatalog(
             """
             SELECT s.*, n.nspname, c.relname, format_type(s.seqtypid, NULL) AS type,
                    obj_description(c.oid, 'pg_class') AS comment,
-                   pg_has_role(c.relowner, 'USAGE') AS may_alter
+                   pg_has_role(c.relowner, 'USAGE') AS may_alter,
+                   EXISTS (SELECT FROM pg_catalog.pg_depend d
+                           WHERE d.classid = c.tableoid AND d.objid = c.oid AND d.deptype = 'e'
+                           UNION ALL
+                           SELECT FROM pg_catalog.pg_depend d JOIN pg_catalog.pg_depend e
+                               ON e.classid = d.refclassid AND e.objid = d.refobjid
+                           WHERE d.classid = c.tableoid AND d.objid = c.oid
+                             AND d.deptype IN ('a', 'i') AND e.deptype = 'e') AS of_extension
             FROM pg_catalog.pg_sequence s
             JOIN pg_catalog.pg_class c ON c.oid = s.seqrelid
             JOIN pg_catalog.pg_namespace n ON n.oid = c.relnamespace
@@ -161,6 +168,7 @@ public record LocalCatalog(
                 row.getLong("seqcache"),
                 row.getString("comment"),
                 row.getBoolean("may_alter"),
+                row.getBoolean("of_extension"),
                 owners.get(oid),
                 filled.getOrDefault(oid, List.of()));
     }

@@ -13,6 +13,7 @@ import java.util.Objects;
  *
  * @param type {@code smallint}, {@code integer} or {@code bigint}
  * @param mayAlter whether the connection's role has the rights of the sequence's owner
+ * @param isOfExtension whether it, or the table that owns it, is part of an extension
  * @param owner the serial, identity or OWNED BY column; null if there is none, or if the sequence
  *     is part of an extension
  * @param filled the columns of numbers that take its values unchanged
@@ -27,6 +28,7 @@ public record LocalSequence(
         long cache,
         @Nullable String comment,
         boolean mayAlter,
+        boolean isOfExtension,
         @Nullable LocalColumn owner,
         List<LocalColumn> filled) {
 

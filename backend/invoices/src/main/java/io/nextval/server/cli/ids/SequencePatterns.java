@@ -44,6 +44,11 @@ record SequencePatterns(
     }
 
     boolean select(LocalSequence sequence) {
+        return sequence.owner() != null && match(sequence);
+    }
+
+    /** Whether they would select the sequence if a column owned it. */
+    boolean match(LocalSequence sequence) {
         List<String> names = names(sequence);
         return names.stream().anyMatch(included) && names.stream().noneMatch(excluded);
     }
@@ -66,10 +71,8 @@ record SequencePatterns(
     /** A sequence is always in the schema of the table that owns it. */
     private static List<String> names(LocalSequence sequence) {
         LocalColumn owner = sequence.owner();
-        return owner == null
-                ? List.of()
-                : List.of(
-                        owner.schema() + '.' + sequence.name().name(),
-                        owner.schema() + '.' + owner.table());
+        String schema = sequence.name().schema() + '.';
+        String own = schema + sequence.name().name();
+        return owner == null ? List.of(own) : List.of(own, schema + owner.table());
     }
 }

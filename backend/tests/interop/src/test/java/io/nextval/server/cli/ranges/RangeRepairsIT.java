@@ -192,6 +192,25 @@ final class RangeRepairsIT {
     }
 
     @Test
+    void aSequenceOfAnotherOwnerStopsNoOtherMoveAfterARestore() throws Exception {
+        shop.migrate("CREATE TABLE items (id serial)");
+        shop.switchOrders();
+        shop.cluster = Shop.CLUSTER + "-owners";
+        ImportRun reconcile =
+                ImportRun.command("reconcile", shop.cluster, "--id-file=" + shop.idFile);
+        assertThat(reconcile.exitCode()).isZero();
+        Span first = bounds(eu);
+        shop.migrate("CREATE TABLE carts (id serial)");
+        execute(shop.cluster, "CREATE USER ranges; GRANT CREATE ON SCHEMA public TO ranges");
+        assertThat(shop.run(1, "--apply", "--user=ranges")).doesNotContain("has got");
+
+        execute(shop.cluster, "ALTER SEQUENCE orders_id_seq OWNER TO ranges");
+        assertThat(shop.run(1, "--apply", "--user=ranges"))
+                .contains("ALTER SEQUENCE public.items_id_seq OWNER TO");
+        assertThat(bounds(eu).first()).isGreaterThan(first.last());
+    }
+
+    @Test
     void aColumnSharesItsIdsWhateverItsSequenceIsCalled() throws Exception {
         execute(
                 eu,

@@ -45,6 +45,7 @@ final class RangesIT {
     @Test
     void theInspectionOnlyReadsAndShowsTheJump() throws Exception {
         shop.migrate("CREATE TABLE orders (id bigserial); CREATE SEQUENCE unowned");
+        shop.list("sequences = *\nexclude = unowned", eu, us);
         insert(eu);
 
         assertThat(shop.run(0))
@@ -57,6 +58,33 @@ final class RangesIT {
         assertThat(rows(shop.cluster, "SELECT name FROM nextval.sequences")).isEmpty();
         shop.apply(0);
         assertThat(insert(eu)).isEqualTo(10_000_003);
+    }
+
+    @Test
+    void aNewSequenceThatNoColumnOwnsIsAProblemUnlessAnExtensionHasIt() throws Exception {
+        shop.switchOrders();
+        shop.migrate("CREATE TABLE items (id serial); CREATE SEQUENCE review_seq");
+        assertThat(shop.apply(1)).contains("below sequence = public.review_seq");
+        shop.assertSeparate("items_id_seq", eu, us);
+
+        for (String database : List.of("eu", "us")) {
+            execute(
+                    shop.superuser(database),
+                    "CREATE TABLE jobs (id serial); ALTER EXTENSION plpgsql ADD TABLE jobs; ALTER EXTENSION plpgsql ADD SEQUENCE review_seq");
+        }
+        shop.apply(0);
+    }
+
+    @Test
+    void theInspectionNamesThePrivilegesThatTheClustersUserLacks() throws Exception {
+        shop.migrate("CREATE SCHEMA audit; CREATE TABLE audit.entries (id bigserial)");
+        execute(shop.cluster, "CREATE USER ranges");
+        assertThat(shop.run(1, "--user=ranges")).contains("run CREATE SCHEMA \"audit\"; GRANT");
+        execute(shop.cluster, "CREATE SCHEMA audit");
+        assertThat(shop.run(1, "--user=ranges")).contains("run GRANT CREATE ON SCHEMA \"audit\"");
+        execute(shop.cluster, "GRANT CREATE ON SCHEMA audit TO ranges");
+        shop.run(0, "--user=ranges", "--apply");
+        execute(shop.cluster, "DROP SCHEMA audit CASCADE; DROP USER ranges");
     }
 
     @Test
