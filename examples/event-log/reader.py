@@ -75,12 +75,17 @@ def account(cluster, condition, *values):
     return rows[0] if rows else None
 
 
+def uuid_of(key):
+    match = re.match(r"row@key:([0-9a-f-]{36})", key or "")
+    return match[1] if match else None
+
+
 def row_of(databases, key):
     """Returns a name, the number and the database of the row of an account's key, or None."""
-    if match := re.match(r"row@key:([0-9a-f-]{36})", key or ""):
+    if uuid := uuid_of(key):
         for database in databases:
             sql = "SELECT id, number FROM outbox WHERE nextval_key = %s"
-            for row_id, number in query(database, sql, match[1]):
+            for row_id, number in query(database, sql, uuid):
                 return f"row {row_id} in {database.info.dbname}", number, database
     return None
 
@@ -107,6 +112,19 @@ def fetch(databases, after, settled):
     return {number: events[number] for number in sorted(events) if number <= last}, last
 
 
+def gone(cluster, databases, first, last):
+    """Returns up to where no table has the row of an account. Checks one batch of accounts."""
+    sql = f"{ACCOUNTS} AND last_number >= %s AND number <= %s ORDER BY number LIMIT %s"
+    accounts = query(cluster, sql, first, last, BATCH)
+    uuids = [uuid_of(key) for _, _, _, key, *_ in accounts]
+    sql = "SELECT nextval_key::text FROM outbox WHERE nextval_key = ANY (%s::uuid[])"
+    stored = {row[0] for database in databases for row in query(database, sql, uuids)}
+    for (number, *_), uuid in zip(accounts, uuids):
+        if uuid in stored:
+            return number - 1
+    return min(last, accounts[-1][1]) if len(accounts) == BATCH else last
+
+
 def passable(cluster, databases, number, lost, reports):
     """Takes a number that no row has. Returns up to where the reader may pass, or None to wait."""
     first, last, state, key, *_ = account(cluster, "AND last_number >= %s", number) or [None] * 4
@@ -120,7 +138,7 @@ def passable(cluster, databases, number, lost, reports):
         return None
     for low, high in lost:
         if low <= number <= high:
-            return min(last, high)
+            return max(min(last, high), gone(cluster, databases, number, high))
     if state == "forgotten":
         raise BrokenLog(
             f"event {number} was purged before this reader had it;"

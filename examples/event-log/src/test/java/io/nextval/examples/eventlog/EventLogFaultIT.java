@@ -138,6 +138,20 @@ final class EventLogFaultIT {
             Sql.execute(urls.get(0), "DELETE FROM outbox");
             assertThat(shell(reader("--once")))
                     .isEqualTo(new Run(0, "4 payments 4\n", beginning(3)));
+
+            Sql.execute(
+                    urls.get(1),
+                    "INSERT INTO outbox (payload) SELECT '0' FROM generate_series(5, 2500)");
+            numbering(0, "--once");
+            correct(
+                    urls.get(1),
+                    "DELETE FROM outbox WHERE number NOT IN (2222, 2500); UPDATE outbox SET number = NULL WHERE number = 2222");
+            Process reader = follow("");
+            awaitReport("waiting at event 2222");
+            numbering(0, "--once");
+            await().atMost(LIMIT)
+                    .until(() -> printed().equals(List.of("2222 payments 0", "2500 payments 0")));
+            reader.destroyForcibly().waitFor();
         }
     }
 
