@@ -6,47 +6,43 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 
-/** Asks PostgreSQL whether its session has drawn, and keeps the transaction. Stateless. */
+/**
+ * Asks PostgreSQL whether its session can have a value of its own for {@code lastval} or {@code
+ * currval}. No answer is an error, because that would abort the application's transaction.
+ * Stateless.
+ */
 public final class LocalValues {
-    private static final String NOT_YET_DEFINED = "55000";
+    /** An identity column draws without the privilege that reading the value needs. */
+    private static final String HAS_LAST =
+            """
+            DO $$BEGIN
+                PERFORM pg_catalog.lastval();
+                RAISE INFO 'the session has drawn';
+            EXCEPTION
+                WHEN insufficient_privilege THEN RAISE INFO 'the session has drawn';
+                WHEN object_not_in_prerequisite_state THEN NULL;
+            END$$""";
 
-    private static final String CURRENT_OF_RANGE =
-            "SELECT pg_catalog.currval(s.oid) FROM pg_catalog.pg_class s WHERE s.oid = pg_catalog.to_regclass(?) AND "
+    private static final String HAS_RANGE =
+            "SELECT 1 FROM pg_catalog.pg_class s WHERE s.oid = pg_catalog.to_regclass(?) AND "
                     + LocalRanges.CONDITION;
 
     private LocalValues() {}
 
     /** Returns whether the session has drawn from any sequence of the database. */
     public static boolean hasLast(Connection database) throws SQLException {
-        return isDefined(database, "SELECT pg_catalog.lastval()");
-    }
-
-    /** Returns whether the session has drawn from the database's range of a global sequence. */
-    public static boolean hasCurrentOfRange(Connection database, NamedSequence name)
-            throws SQLException {
-        return isDefined(database, CURRENT_OF_RANGE, LocalSequence.inPostgres(name));
-    }
-
-    private static boolean isDefined(Connection database, String sql, String... values)
-            throws SQLException {
-        try {
-            return Boolean.TRUE.equals(
-                    Savepoints.around(database, () -> hasRow(database, sql, values)));
-        } catch (SQLException e) {
-            if (NOT_YET_DEFINED.equals(e.getSQLState())) {
-                return false;
-            }
-            throw e;
+        try (Statement statement = database.createStatement()) {
+            statement.execute(HAS_LAST);
+            return statement.getWarnings() != null;
         }
     }
 
-    private static boolean hasRow(Connection database, String sql, String... values)
-            throws SQLException {
-        try (PreparedStatement query = database.prepareStatement(sql)) {
-            for (int i = 0; i < values.length; i++) {
-                query.setString(i + 1, values[i]);
-            }
+    /** Returns whether the database has a range of a global sequence. */
+    public static boolean hasRange(Connection database, NamedSequence name) throws SQLException {
+        try (PreparedStatement query = database.prepareStatement(HAS_RANGE)) {
+            query.setString(1, LocalSequence.inPostgres(name));
             try (ResultSet rows = query.executeQuery()) {
                 return rows.next();
             }

@@ -113,7 +113,7 @@ final class ClusterHandler extends Handler implements Interruptible {
             connection.locals().beforeCreate(created, this);
         }
         for (NamedSequence sequence : route.current()) {
-            connection.lastDraws().requireCurrentGlobal(sequence);
+            connection.lastDraws().beforeCurrent(sequence);
         }
         for (NamedSequence sequence : route.drawn()) {
             connection.locals().beforeDraw(sequence, this);

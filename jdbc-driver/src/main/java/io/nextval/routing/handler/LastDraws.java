@@ -2,6 +2,7 @@ package io.nextval.routing.handler;
 
 import io.nextval.routing.database.LocalValues;
 import io.nextval.routing.text.NamedSequence;
+import io.nextval.routing.text.NumberedText;
 import io.nextval.routing.text.Vendor;
 import io.nextval.routing.url.RoutingErrors;
 
@@ -14,8 +15,8 @@ import java.util.concurrent.ConcurrentHashMap;
  * Decides whether the cluster has a connection's {@code lastval} and {@code currval}.
  *
  * <p>A statement of the database can draw without saying so, through a column default, a trigger or
- * a function. After such a statement, the cluster's value is certain only if the database's session
- * has none. Otherwise nothing shows which of the two is newer, and the call fails.
+ * a function. If the database can then have a value too, nothing shows which of the two is newer,
+ * and the call fails.
  */
 final class LastDraws {
     private static final String REMEDY =
@@ -62,20 +63,42 @@ final class LastDraws {
         if (last == Last.GLOBAL_BEFORE_A_STATEMENT
                 && asksDatabase()
                 && LocalValues.hasLast(connection.real())) {
-            throw RoutingErrors.refused(
-                    "lastval() is ambiguous, because this connection has drawn from a global sequence, and a later statement may have drawn from a sequence of the database"
-                            + REMEDY);
+            throw ambiguousLast();
         }
         return last != Last.LOCAL;
     }
 
-    /** Refuses the {@code currval} of a sequence whose range may have given a later value. */
-    void requireCurrentGlobal(NamedSequence sequence) throws SQLException {
-        if (!recent.contains(sequence)
-                && asksDatabase()
-                && LocalValues.hasCurrentOfRange(connection.real(), sequence)) {
+    /**
+     * Returns whether the database must evaluate the {@code lastval()} of a batched statement. The
+     * earlier statements of the batch have not run, so it cannot be asked now.
+     */
+    boolean leavesLastToDatabase(NumberedText batched) throws SQLException {
+        if (!batched.readsLast() || last == Last.GLOBAL) {
+            return false;
+        } else if (last == Last.LOCAL && !batched.namesSequence()) {
+            return true;
+        }
+        throw ambiguousLast();
+    }
+
+    private static SQLException ambiguousLast() {
+        return RoutingErrors.refused(
+                "lastval() is ambiguous, because this connection uses a global sequence, and a column default may have drawn later"
+                        + REMEDY);
+    }
+
+    /** Checks a query of {@code currval} that the database does not run. */
+    void beforeCurrent(NamedSequence sequence) throws SQLException {
+        if (!recent.contains(sequence)) {
+            requireNoRange(sequence);
+        }
+    }
+
+    /** Refuses the {@code currval} of a sequence from which a column default can draw too. */
+    void requireNoRange(NamedSequence sequence) throws SQLException {
+        if (asksDatabase() && LocalValues.hasRange(connection.real(), sequence)) {
             throw RoutingErrors.refused(
-                    "currval of %s is ambiguous, because a column default has drawn from the database's range of that sequence on this connection%s"
+                    "currval of %s is ambiguous, because a column default can draw from the database's range of that sequence%s, or take the sequence out of nextval.sequences"
                             .formatted(sequence.global(), REMEDY));
         }
     }

@@ -103,7 +103,7 @@ final class Numbers {
                     case CURRENT -> {
                         boolean later = call.standardForm() && isDrawn(numbers, sequence);
                         if (sequence != null && !current.containsKey(sequence) && !later) {
-                            lastDraws.requireCurrentGlobal(
+                            lastDraws.requireNoRange(
                                     new NamedSequence(call.name().qualifier(), sequence));
                             current.put(sequence, cluster.current(sequence));
                         }

@@ -155,13 +155,20 @@ class StatementHandler extends Handler implements DrawingStatement {
             return args;
         }
         Route route = connection.route(sql);
-        if (route instanceof Route.Local) {
+        LastDraws lastDraws = connection.lastDraws();
+        if (route instanceof Route.Local local) {
             batchDefinesColumns |= connection.check().isAffectedBy(sql);
+            lastDraws.beforeStatement();
+            if (local.draws()) {
+                lastDraws.drewLocally();
+            }
             return args;
         }
         if (route instanceof Route.WithNumbers numbered && !numbered.text().oneRow()) {
             NumberedText text = numbered.text();
-            return new Object[] {text.literal(drawAhead(text, 1)[0])};
+            return lastDraws.leavesLastToDatabase(text)
+                    ? args
+                    : new Object[] {text.literal(drawAhead(text, 1)[0])};
         }
         if (route instanceof Route.Refused refused) {
             throw RoutingErrors.refused(refused.reason());

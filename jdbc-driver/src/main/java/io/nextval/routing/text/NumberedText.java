@@ -107,6 +107,16 @@ public record NumberedText(
         return before.size();
     }
 
+    /** Whether it calls {@code lastval()} before any draw. */
+    public boolean readsLast() {
+        return SequenceCall.readLast(numbers.stream().map(Place::call).toList()) != null;
+    }
+
+    /** Whether it has another call than {@code lastval()}. */
+    public boolean namesSequence() {
+        return numbers.stream().anyMatch(number -> number.call().isListed());
+    }
+
     /** Returns the sequence that messages name. */
     public GlobalName firstSequence() {
         for (Place number : numbers) {

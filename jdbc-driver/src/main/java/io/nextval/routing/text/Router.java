@@ -230,6 +230,11 @@ public final class Router {
                 calls.stream()
                         .filter(call -> call.isListed() || call.kind() == SequenceCall.Kind.LAST)
                         .toList();
+        SequenceCall last = SequenceCall.readLast(numbers);
+        if (last != null && followsAWrite(sql, last)) {
+            return new Route.Refused(
+                    "lastval() is not supported in RETURNING or after a WITH clause that inserts, because the driver reads it before the statement runs; return the id column instead");
+        }
         List<Occurrence> occurrences = Occurrences.of(sql, numbers);
         for (Occurrence occurrence : occurrences) {
             if (!occurrence.isLegal()) {
@@ -251,6 +256,16 @@ public final class Router {
             }
         }
         return new Route.WithNumbers(NumberedText.of(sql, occurrences));
+    }
+
+    private static boolean followsAWrite(SqlText sql, SequenceCall call) {
+        for (int i = 0; i < call.first(); i++) {
+            if (sql.isWord(i, "returning")
+                    || (sql.isSymbol(i, "(") && sql.isWord(i + 1, "insert"))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static boolean isSeveral(SqlText sql) {

@@ -86,6 +86,15 @@ public record SequenceCall(
         return List.copyOf(current);
     }
 
+    /** Returns the final call of {@code lastval()} that precedes all draws; null if none does. */
+    static @Nullable SequenceCall readLast(List<SequenceCall> calls) {
+        return calls.stream()
+                .takeWhile(call -> call.kind != Kind.NEXT)
+                .filter(call -> call.kind == Kind.LAST)
+                .reduce((earlier, later) -> later)
+                .orElse(null);
+    }
+
     boolean isListed() {
         return name.sequence() != null;
     }

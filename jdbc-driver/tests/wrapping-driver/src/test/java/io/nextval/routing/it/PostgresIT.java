@@ -114,8 +114,7 @@ final class PostgresIT {
 
     @Test
     void lastvalIsRefusedIfAColumnDefaultMayHaveDrawnLater() throws SQLException {
-        connection.setAutoCommit(false);
-        Numbers.run(connection, "CREATE TEMP TABLE notes (id serial, n bigint)");
+        Numbers.run(connection, "BEGIN", "CREATE TEMP TABLE notes (id serial, n bigint)");
         Numbers.of(connection, "SELECT nextval('orders')");
         Numbers.run(connection, "INSERT INTO t VALUES (1)");
         assertThat(Numbers.of(connection, "SELECT lastval()")).containsExactly(100L);
@@ -130,7 +129,33 @@ final class PostgresIT {
             }
         }
         assertThat(Numbers.of(connection, "SELECT currval('orders')")).containsExactly(102L);
-        connection.rollback();
+        Numbers.run(connection, "COMMIT");
+        assertThat(Numbers.of(connection, "SELECT id FROM t")).containsExactly(1L);
+    }
+
+    @Test
+    void lastvalIsNotReadBeforeAnInsertOfItsOwnStatementOrBatch() throws SQLException {
+        Numbers.run(connection, "CREATE TEMP TABLE notes (id serial)");
+        String note = "INSERT INTO notes DEFAULT VALUES";
+        String reference = "INSERT INTO t VALUES (lastval())";
+        Numbers.run(connection, note);
+        for (String sql :
+                List.of(note + " RETURNING lastval()", "WITH n AS (" + note + ") " + reference)) {
+            assertThatThrownBy(() -> Numbers.run(connection, sql))
+                    .hasFieldOrPropertyWithValue("SQLState", "0AX00");
+        }
+        try (Statement batch = connection.createStatement()) {
+            batch.addBatch(note);
+            batch.addBatch(reference);
+            batch.addBatch("INSERT INTO notes VALUES (nextval('orders'))");
+            batch.addBatch(reference);
+            batch.addBatch(note);
+            assertThatThrownBy(() -> batch.addBatch(reference))
+                    .hasFieldOrPropertyWithValue("SQLState", "0AX00");
+            batch.executeBatch();
+        }
+        assertThat(Numbers.of(connection, "SELECT id FROM t ORDER BY id"))
+                .containsExactly(2L, 100L);
     }
 
     @Test
@@ -143,8 +168,10 @@ final class PostgresIT {
                     "ALTER TABLE t ALTER id SET DEFAULT nextval('orders')");
         }
         Numbers.of(connection, "SELECT nextval('orders')");
-        Numbers.run(connection, "INSERT INTO t VALUES (1)");
         assertThat(Numbers.of(connection, "SELECT currval('orders')")).containsExactly(100L);
+        String returning = "INSERT INTO t DEFAULT VALUES RETURNING currval('orders')";
+        assertThatThrownBy(() -> Numbers.of(connection, returning))
+                .hasFieldOrPropertyWithValue("SQLState", "0AX00");
 
         Numbers.run(connection, "INSERT INTO t DEFAULT VALUES");
         for (String query :
