@@ -13,6 +13,7 @@ import io.nextval.sql.statement.AdvanceCounters;
 import io.nextval.sql.statement.CreateSchema;
 import io.nextval.sql.statement.CreateSequence;
 import io.nextval.wire.optimizers.IdOptimizer;
+import io.nextval.wire.optimizers.RangeMark;
 
 import org.jspecify.annotations.Nullable;
 
@@ -121,7 +122,9 @@ public final class IdRepair {
                                             String.join("; ", found.report())));
         }
         IdEvidence to = rule.after(found.stored(), found.report());
-        boolean isNeeded = rule.mayRepeat(found.stored());
+        // Without the mark, the position is older than the ranges, even if it lies beyond them.
+        boolean isNeeded =
+                rule.mayRepeat(found.stored()) || (ids.hasRanges(name) && !RangeMark.isIn(comment));
         return new Move(name, isNeeded, isNeeded ? withMargin(name, definition, to) : to, null);
     }
 

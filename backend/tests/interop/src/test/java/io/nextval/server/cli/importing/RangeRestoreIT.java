@@ -323,6 +323,17 @@ final class RangeRestoreIT {
     }
 
     @Test
+    void reconcileAddsTheMarginToAnUnmarkedSequenceThatIsPastItsRanges() throws Exception {
+        execute(
+                NEW,
+                "CREATE SEQUENCE %1$s; SELECT setval('%1$s', %2$s)".formatted(ORDERS, END + 5));
+
+        run(0, "reconcile", NEW, idFile());
+
+        assertThat(next(NEW, ORDERS)).isEqualTo(END + 5 + MARGIN + 1);
+    }
+
+    @Test
     void theMarkSurvivesACommentARenameAndAnImport() throws Exception {
         execute(OLD, "CREATE SEQUENCE renamed INCREMENT 50");
         execute(OLD, "COMMENT ON SEQUENCE renamed IS 'It''s ours'");
