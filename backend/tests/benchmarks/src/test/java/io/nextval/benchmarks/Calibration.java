@@ -15,6 +15,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
@@ -22,7 +23,8 @@ import java.util.stream.IntStream;
  * The speed of the machine at one moment, measured without Nextval.
  *
  * @param fsyncMicros an append of 4 KiB and its fsync
- * @param roundTripMicros one byte to another thread and back, over TCP on the loopback interface
+ * @param roundTripMicros one byte to another thread and back, over TCP on the loopback interface,
+ *     with a pair of threads for each core
  * @param computationMillis a fixed computation on every core at once
  * @param stolenTicks the processor time that the hypervisor has withheld since the boot
  * @param allTicks all processor time since the boot
@@ -40,6 +42,7 @@ public record Calibration(
     private static final int ROUND_TRIPS = 2_000;
     private static final int STEPS = 30_000_000;
     private static final double STOLEN_SHARE_MAX = 0.05;
+    private static final Executor NEW_THREAD = task -> new Thread(task).start();
 
     /** What is measured, and by which factor it may vary on an undisturbed virtual machine. */
     private enum Figure {
@@ -70,7 +73,7 @@ public record Calibration(
      */
     public static Calibration measure(Path directory) throws IOException {
         double fsync = fsyncNanos(directory) / 1e3;
-        double roundTrip = roundTripNanos() / 1e3;
+        double roundTrip = meanRoundTripNanos() / 1e3;
         double computation = medianNanos(1, Calibration::computeOnEveryCore) / 1e6;
         // The fields are user, nice, system, idle, iowait, irq, softirq and steal.
         long[] ticks =
@@ -134,14 +137,29 @@ public record Calibration(
         }
     }
 
-    private static double roundTripNanos() throws IOException {
+    /** A lone pair is twice as fast whenever the scheduler leaves both threads on one core. */
+    private static double meanRoundTripNanos() {
+        return IntStream.range(0, Runtime.getRuntime().availableProcessors())
+                .mapToObj(
+                        core ->
+                                CompletableFuture.supplyAsync(
+                                        Calibration::roundTripNanos, NEW_THREAD))
+                .toList()
+                .stream()
+                .mapToDouble(CompletableFuture::join)
+                .average()
+                .orElseThrow();
+    }
+
+    private static double roundTripNanos() {
         InetAddress loopback = InetAddress.getLoopbackAddress();
         try (ServerSocket listener = new ServerSocket(0, 1, loopback);
                 Socket client = new Socket(loopback, listener.getLocalPort());
                 Socket server = listener.accept()) {
             client.setTcpNoDelay(true);
             server.setTcpNoDelay(true);
-            CompletableFuture<Void> echo = CompletableFuture.runAsync(() -> echo(server));
+            CompletableFuture<Void> echo =
+                    CompletableFuture.runAsync(() -> echo(server), NEW_THREAD);
             double nanos =
                     medianNanos(
                             ROUND_TRIPS,
@@ -152,6 +170,8 @@ public record Calibration(
             client.shutdownOutput();
             echo.join();
             return nanos;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
@@ -165,10 +185,7 @@ public record Calibration(
 
     private static void computeOnEveryCore() {
         IntStream.rangeClosed(1, Runtime.getRuntime().availableProcessors())
-                .mapToObj(
-                        seed ->
-                                CompletableFuture.runAsync(
-                                        () -> xorshift(seed), task -> new Thread(task).start()))
+                .mapToObj(seed -> CompletableFuture.runAsync(() -> xorshift(seed), NEW_THREAD))
                 .toList()
                 .forEach(CompletableFuture::join);
     }
