@@ -13,12 +13,15 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.sql.Statement;
+import java.util.regex.Pattern;
 
 /**
  * The application's statement. Each SQL string is routed either to the database, with drawn numbers
  * inserted where needed, or to a cluster statement, which then supplies the results.
  */
 class StatementHandler extends Handler implements DrawingStatement {
+    private static final Pattern DISCARD = Pattern.compile("(?i)\\s*discard\\s+(all|sequences)\\b");
+
     final ConnectionHandler connection;
     private final Statement real;
     private final Statement proxy;
@@ -228,8 +231,7 @@ class StatementHandler extends Handler implements DrawingStatement {
             connection.check().checkColumns();
         }
         char first = sql.isEmpty() ? 0 : sql.charAt(0);
-        if ((first == 'd' || first == 'D' || first <= ' ')
-                && sql.stripLeading().regionMatches(true, 0, "discard ", 0, 8)) {
+        if ((first == 'd' || first == 'D' || first <= ' ') && DISCARD.matcher(sql).lookingAt()) {
             connection.lastDraws().drewLocally();
             connection.cluster().discard();
         }

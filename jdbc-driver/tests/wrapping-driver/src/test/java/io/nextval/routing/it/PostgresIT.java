@@ -205,6 +205,7 @@ final class PostgresIT {
                     .hasFieldOrPropertyWithValue("SQLState", "55000");
             assertThat(Numbers.of(other, "SELECT nextval('orders')")).containsExactly(102L);
         }
+        Numbers.run(connection, "DISCARD PLANS");
         assertThat(Numbers.of(connection, "SELECT currval('orders')")).containsExactly(101L);
         Numbers.run(connection, "DISCARD SEQUENCES");
         assertThatThrownBy(() -> Numbers.of(connection, "SELECT currval('orders')"))
