@@ -122,9 +122,10 @@ public final class IdRepair {
                                             String.join("; ", found.report())));
         }
         IdEvidence to = rule.after(found.stored(), found.report());
-        // Without the mark, the position is older than the ranges, even if it lies beyond them.
-        boolean isNeeded =
-                rule.mayRepeat(found.stored()) || (ids.hasRanges(name) && !RangeMark.isIn(comment));
+        // If the mark lacks a database, the position is older than its range, even if it is higher.
+        boolean lacksDatabase =
+                ids.hasRanges(name) && !ids.mark(name, comment).equals(RangeMark.of(comment));
+        boolean isNeeded = rule.mayRepeat(found.stored()) || lacksDatabase;
         return new Move(name, isNeeded, isNeeded ? withMargin(name, definition, to) : to, null);
     }
 

@@ -322,11 +322,17 @@ final class RangeRestoreIT {
         assertThat(isMarked(NEW)).isTrue();
     }
 
-    @Test
-    void reconcileAddsTheMarginToAnUnmarkedSequenceThatIsPastItsRanges() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void reconcileAddsTheMarginPastRangesThatNoMarkNames(boolean marksOthers) throws Exception {
         execute(
                 NEW,
                 "CREATE SEQUENCE %1$s; SELECT setval('%1$s', %2$s)".formatted(ORDERS, END + 5));
+        if (marksOthers) {
+            try (Connection connection = DriverManager.getConnection(NEW)) {
+                ClusterMark.set(connection, NAME, RangeMark.naming(List.of("asia")));
+            }
+        }
 
         run(0, "reconcile", NEW, idFile());
 
