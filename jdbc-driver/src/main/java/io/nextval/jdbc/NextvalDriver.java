@@ -68,6 +68,11 @@ public final class NextvalDriver implements Driver {
                 }
 
                 @Override
+                public void forgetDraws(Connection cluster) throws SQLException {
+                    ((NextvalConnection) cluster).session().numbers().forgetAll();
+                }
+
+                @Override
                 public DriverPropertyInfo[] properties(String url, Properties info)
                         throws SQLException {
                     return infos(ConnectionUrl.parse(url, info).values());

@@ -202,7 +202,7 @@ public final class SessionNumbers {
         }
     }
 
-    void forgetAll() {
+    public void forgetAll() {
         numbers.clear();
         latest = null;
         last = null;

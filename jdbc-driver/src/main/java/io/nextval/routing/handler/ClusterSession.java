@@ -264,9 +264,7 @@ public final class ClusterSession {
     void discard() throws SQLException {
         Connection known = connection;
         if (known != null) {
-            try (PreparedStatement statement = known.prepareStatement("DISCARD SEQUENCES")) {
-                statement.execute();
-            }
+            driver.forgetDraws(known);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.nextval.routing.handler;
 
 import io.nextval.routing.database.LocalValues;
+import io.nextval.routing.text.LastValueUse;
 import io.nextval.routing.text.NamedSequence;
 import io.nextval.routing.text.NumberedText;
 import io.nextval.routing.text.Vendor;
@@ -15,8 +16,8 @@ import java.util.concurrent.ConcurrentHashMap;
  * Decides whether the cluster has a connection's {@code lastval} and {@code currval}.
  *
  * <p>A statement of the database can draw without saying so, through a column default, a trigger or
- * a function. If the database can then have a value too, nothing shows which of the two is newer,
- * and the call fails.
+ * a function, and it can skip a call that it contains. If the database can then have a value too,
+ * nothing shows which of the two is newer, and the call fails.
  */
 final class LastDraws {
     private static final String REMEDY =
@@ -40,29 +41,50 @@ final class LastDraws {
         this.connection = connection;
     }
 
-    /** Notes that the cluster has drawn from these sequences, or has set one. */
+    /** Notes that a statement of the cluster has drawn from these sequences. */
     void drewGlobally(List<NamedSequence> sequences) {
-        recent.addAll(sequences);
-        last = Last.GLOBAL;
+        if (!sequences.isEmpty()) {
+            recent.addAll(sequences);
+            last = Last.GLOBAL;
+        }
     }
 
-    void drewLocally() {
-        last = Last.LOCAL;
-    }
-
-    /** Call this before the database runs a statement, because one that fails can also draw. */
-    void beforeStatement() {
+    /**
+     * Call this before the database runs a statement, because one that fails can also draw.
+     *
+     * @param drawn the global sequences from which the driver has drawn for that statement
+     */
+    void beforeStatement(List<NamedSequence> drawn) {
         recent.clear();
+        drewGlobally(drawn);
         if (last == Last.GLOBAL) {
             last = Last.GLOBAL_BEFORE_A_STATEMENT;
+        }
+    }
+
+    /** Refuses an unchanged text in which the database would read its own, older value. */
+    void beforeLocal(LastValueUse use) throws SQLException {
+        if (use.reads() && last != Last.LOCAL) {
+            throw RoutingErrors.refused(
+                    "after a draw from a global sequence, lastval() is not supported in a multi-statement string, or before a local nextval"
+                            + REMEDY);
+        }
+        beforeStatement(List.of());
+    }
+
+    void afterLocal(LastValueUse use) throws SQLException {
+        if (use.discards()) {
+            connection.cluster().discard();
+        }
+        if (use.sets() || use.discards()) {
+            last = Last.LOCAL;
         }
     }
 
     /** Returns whether the cluster has the value of {@code lastval()}. */
     boolean isLastGlobal() throws SQLException {
         if (last == Last.GLOBAL_BEFORE_A_STATEMENT
-                && asksDatabase()
-                && LocalValues.hasLast(connection.real())) {
+                && (!asksDatabase() || LocalValues.hasLast(connection.real()))) {
             throw ambiguousLast();
         }
         return last != Last.LOCAL;
@@ -83,8 +105,9 @@ final class LastDraws {
 
     private static SQLException ambiguousLast() {
         return RoutingErrors.refused(
-                "lastval() is ambiguous, because this connection uses a global sequence, and a column default may have drawn later"
-                        + REMEDY);
+                "lastval() is ambiguous, because this connection uses a global sequence, and the database may have drawn later"
+                        + REMEDY
+                        + ", or name the sequence in currval");
     }
 
     /** Checks a query of {@code currval} that the database does not run. */

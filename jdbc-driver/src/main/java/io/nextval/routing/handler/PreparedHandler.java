@@ -32,7 +32,7 @@ class PreparedHandler extends StatementHandler {
     @Override
     @Nullable Object handle(Object self, Method method, Object @Nullable [] args) throws Throwable {
         if (args == null && method.getName().startsWith("execute")) {
-            connection.lastDraws().beforeStatement();
+            connection.lastDraws().beforeLocal(local.lastValue());
             Object result = call(real(), method, null);
             ranLocally(local, sql);
             return ResultHandler.wrap(result, proxy());

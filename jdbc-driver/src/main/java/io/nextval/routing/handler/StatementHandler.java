@@ -13,15 +13,13 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.sql.Statement;
-import java.util.regex.Pattern;
+import java.util.List;
 
 /**
  * The application's statement. Each SQL string is routed either to the database, with drawn numbers
  * inserted where needed, or to a cluster statement, which then supplies the results.
  */
 class StatementHandler extends Handler implements DrawingStatement {
-    private static final Pattern DISCARD = Pattern.compile("(?i)\\s*discard\\s+(all|sequences)\\b");
-
     final ConnectionHandler connection;
     private final Statement real;
     private final Statement proxy;
@@ -89,7 +87,7 @@ class StatementHandler extends Handler implements DrawingStatement {
             }
             case "executeBatch", "executeLargeBatch" -> {
                 warnings.publish();
-                connection.lastDraws().beforeStatement();
+                connection.lastDraws().beforeStatement(List.of());
                 Object counts = call(real, method, args);
                 if (batchDefinesColumns) {
                     batchDefinesColumns = false;
@@ -127,7 +125,7 @@ class StatementHandler extends Handler implements DrawingStatement {
         closeInstead();
         Route route = connection.route(sql);
         if (route instanceof Route.Local local) {
-            connection.lastDraws().beforeStatement();
+            connection.lastDraws().beforeLocal(local.lastValue());
             Object result = call(real, method, args);
             ranLocally(local, sql);
             return ResultHandler.wrap(result, proxy);
@@ -161,10 +159,8 @@ class StatementHandler extends Handler implements DrawingStatement {
         LastDraws lastDraws = connection.lastDraws();
         if (route instanceof Route.Local local) {
             batchDefinesColumns |= connection.check().isAffectedBy(sql);
-            lastDraws.beforeStatement();
-            if (local.draws()) {
-                lastDraws.drewLocally();
-            }
+            lastDraws.beforeLocal(local.lastValue());
+            lastDraws.afterLocal(local.lastValue());
             return args;
         }
         if (route instanceof Route.WithNumbers numbered && !numbered.text().oneRow()) {
@@ -199,10 +195,7 @@ class StatementHandler extends Handler implements DrawingStatement {
         }
         LastDraws lastDraws = connection.lastDraws();
         long[][] numbers = Numbers.draw(text, rows, connection.cluster(), lastDraws, this);
-        lastDraws.beforeStatement();
-        if (!text.drawn().isEmpty()) {
-            lastDraws.drewGlobally(text.drawn());
-        }
+        lastDraws.beforeStatement(text.drawn());
         text.drawn().forEach(connection.locals()::drew);
         return numbers;
     }
@@ -223,17 +216,12 @@ class StatementHandler extends Handler implements DrawingStatement {
     }
 
     final void ranLocally(Route.Local local, String sql) throws SQLException {
+        connection.lastDraws().afterLocal(local.lastValue());
         if (local.draws()) {
-            connection.lastDraws().drewLocally();
             connection.check().drewLocally();
         }
         if (connection.check().isAffectedBy(sql)) {
             connection.check().checkColumns();
-        }
-        char first = sql.isEmpty() ? 0 : sql.charAt(0);
-        if ((first == 'd' || first == 'D' || first <= ' ') && DISCARD.matcher(sql).lookingAt()) {
-            connection.lastDraws().drewLocally();
-            connection.cluster().discard();
         }
     }
 

@@ -38,6 +38,9 @@ public final class Hints {
             if (c == 'b' && isWord(sql, i - 3, "number_for")) {
                 return true;
             }
+            if (c == 'c' && isDiscard(sql, i - 3)) {
+                return true;
+            }
             if (c == 'q' && isWord(sql, i - 2, "sequence")) {
                 return true;
             }
@@ -50,6 +53,14 @@ public final class Hints {
             }
         }
         return hasNamedArgument && (contains(sql, "series") || contains(sql, "on_date"));
+    }
+
+    /** The command, and not a column such as {@code discarded_at}. */
+    private static boolean isDiscard(String sql, int start) {
+        int end = start + "discard".length();
+        return isWord(sql, start, "discard")
+                && end < sql.length()
+                && !Character.isJavaIdentifierPart(sql.charAt(end));
     }
 
     private static boolean contains(String sql, String word) {

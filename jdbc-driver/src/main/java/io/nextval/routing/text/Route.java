@@ -14,7 +14,8 @@ public sealed interface Route {
      * @param draws whether its text draws from or sets a local sequence
      * @param nameParameters the 1-based bind parameters that name a sequence, which must be local
      */
-    record Local(boolean draws, List<Integer> nameParameters) implements Route {}
+    record Local(boolean draws, List<Integer> nameParameters, LastValueUse lastValue)
+            implements Route {}
 
     /**
      * The cluster executes {@code sql}.
@@ -62,5 +63,5 @@ public sealed interface Route {
     /** The statement is rejected; {@code reason} is the complete error message. */
     record Refused(String reason) implements Route {}
 
-    Local UNTOUCHED = new Local(false, List.of());
+    Local UNTOUCHED = new Local(false, List.of(), LastValueUse.NONE);
 }

@@ -161,11 +161,8 @@ public final class Router {
 
     private Route withoutListed(SqlText sql, List<SequenceCall> calls) {
         boolean last = calls.stream().anyMatch(call -> call.kind() == SequenceCall.Kind.LAST);
-        if (last && calls.size() == 1 && sql.isWord(0, "select")) {
-            boolean alone = sql.size() - (sql.isSymbol(sql.size() - 1, ";") ? 1 : 0) == 4;
-            if (alone) {
-                return new Route.LastDrawn(sql.whole());
-            }
+        if (last && calls.size() == 1 && calls.get(0).isSelectedAlone(sql)) {
+            return new Route.LastDrawn(sql.whole());
         }
         boolean drawsLocally =
                 calls.stream().anyMatch(call -> call.kind() == SequenceCall.Kind.NEXT);
@@ -184,7 +181,7 @@ public final class Router {
             }
             draws |= changesLastValue(call);
         }
-        return names.isEmpty() && !draws ? Route.UNTOUCHED : new Route.Local(draws, names);
+        return new Route.Local(draws, names, LastValueUse.of(sql, calls));
     }
 
     /** {@code SELECT setval('s', max(id)) FROM t}: the database knows the argument. */

@@ -95,6 +95,12 @@ public record SequenceCall(
                 .orElse(null);
     }
 
+    /** Returns whether the whole text is a SELECT of this call. */
+    boolean isSelectedAlone(SqlText sql) {
+        int end = sql.size() - (sql.isSymbol(sql.size() - 1, ";") ? 1 : 0);
+        return sql.isWord(0, "select") && first == 1 && last == end - 1;
+    }
+
     boolean isListed() {
         return name.sequence() != null;
     }

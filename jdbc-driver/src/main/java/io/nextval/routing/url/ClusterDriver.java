@@ -22,6 +22,9 @@ public interface ClusterDriver {
     boolean servesFromReserve(Connection cluster, GlobalName sequence, String sql)
             throws SQLException;
 
+    /** Has the effect of DISCARD SEQUENCES on such a connection, and needs no cluster. */
+    void forgetDraws(Connection cluster) throws SQLException;
+
     /**
      * Returns all connection properties.
      *
