@@ -5,6 +5,7 @@ import io.nextval.server.cli.backup.live.Definitions;
 import io.nextval.server.cli.backup.live.LiveSequence;
 import io.nextval.server.cli.backup.position.MarginRule;
 import io.nextval.server.cli.backup.position.Rate;
+import io.nextval.server.config.StartupException;
 import io.nextval.sql.Parser;
 import io.nextval.sql.error.SqlException;
 import io.nextval.sql.model.QualifiedName;
@@ -75,6 +76,22 @@ public final class IdRepair {
         if (!dryRun && moves.stream().anyMatch(Move::isNeeded)) {
             report.accept(
                     "Restart the applications that hold blocks of ids, as Hibernate's optimizers do.");
+        }
+        for (Move move : moves) {
+            if (move.isNeeded()) {
+                requireEveryDatabase(move.name());
+            }
+        }
+    }
+
+    /** A partial move is better than none, so this check comes after it. */
+    private void requireEveryDatabase(QualifiedName name) throws SQLException, IOException {
+        RangeMark mark = RangeMark.of(ClusterMark.comment(cluster, name));
+        if (mark != null && !ids.cover(name, mark)) {
+            throw new StartupException(
+                    StartupException.EXIT_FAILURE,
+                    "%s may still repeat ids, because the file lacks a database that holds its ranges, or that database has a new address. Run the command with every database, and then restart the applications that hold ids"
+                            .formatted(name.toSql()));
         }
     }
 

@@ -334,8 +334,9 @@ final class RangeRestoreIT {
             }
         }
 
-        run(0, "reconcile", NEW, idFile());
+        String output = run(marksOthers ? 1 : 0, "reconcile", NEW, idFile());
 
+        assertThat(output.contains("the file lacks a database")).isEqualTo(marksOthers);
         assertThat(next(NEW, ORDERS)).isEqualTo(END + 5 + MARGIN + 1);
     }
 
