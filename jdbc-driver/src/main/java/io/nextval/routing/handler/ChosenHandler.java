@@ -222,6 +222,7 @@ final class ChosenHandler extends StatementHandler {
                 ClusterHandler.of(
                         connection, PreparedStatement.class, new Route.ToCluster(sql, draws));
         other = statement;
+        statement.setQueryTimeout(prepared.getQueryTimeout());
         return statement.executeQuery();
     }
 

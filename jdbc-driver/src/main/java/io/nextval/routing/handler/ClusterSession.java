@@ -227,14 +227,7 @@ public final class ClusterSession {
     }
 
     long current(GlobalName sequence) throws SQLException {
-        return number("SELECT currval(" + sequence.literal() + ')');
-    }
-
-    long last() throws SQLException {
-        return number("SELECT lastval()");
-    }
-
-    private long number(String sql) throws SQLException {
+        String sql = "SELECT currval(" + sequence.literal() + ')';
         try (PreparedStatement statement = open().prepareStatement(sql);
                 ResultSet rows = statement.executeQuery()) {
             rows.next();

@@ -3,7 +3,6 @@ package io.nextval.routing.handler;
 import io.nextval.routing.database.LocalValues;
 import io.nextval.routing.text.LastValueUse;
 import io.nextval.routing.text.NamedSequence;
-import io.nextval.routing.text.NumberedText;
 import io.nextval.routing.text.Vendor;
 import io.nextval.routing.url.RoutingErrors;
 
@@ -66,10 +65,19 @@ final class LastDraws {
     void beforeLocal(LastValueUse use) throws SQLException {
         if (use.reads() && last != Last.LOCAL) {
             throw RoutingErrors.refused(
-                    "after a draw from a global sequence, lastval() is not supported in a multi-statement string, or before a local nextval"
-                            + REMEDY);
+                    "after a draw from a global sequence, lastval() is supported only in a SELECT of its own"
+                            + REMEDY
+                            + ", or name the sequence in currval");
         }
         beforeStatement(List.of());
+    }
+
+    /** A batch may never run, so its text can only add doubt, and remove values. */
+    void batched(LastValueUse use) throws SQLException {
+        beforeLocal(use);
+        if (use.discards()) {
+            connection.cluster().discard();
+        }
     }
 
     void afterLocal(LastValueUse use) throws SQLException {
@@ -85,29 +93,12 @@ final class LastDraws {
     boolean isLastGlobal() throws SQLException {
         if (last == Last.GLOBAL_BEFORE_A_STATEMENT
                 && (!asksDatabase() || LocalValues.hasLast(connection.real()))) {
-            throw ambiguousLast();
+            throw RoutingErrors.refused(
+                    "lastval() is ambiguous, because this connection uses a global sequence, and the database may have drawn later"
+                            + REMEDY
+                            + ", or name the sequence in currval");
         }
         return last != Last.LOCAL;
-    }
-
-    /**
-     * Returns whether the database must evaluate the {@code lastval()} of a batched statement. The
-     * earlier statements of the batch have not run, so it cannot be asked now.
-     */
-    boolean leavesLastToDatabase(NumberedText batched) throws SQLException {
-        if (!batched.readsLast() || last == Last.GLOBAL) {
-            return false;
-        } else if (last == Last.LOCAL && !batched.namesSequence()) {
-            return true;
-        }
-        throw ambiguousLast();
-    }
-
-    private static SQLException ambiguousLast() {
-        return RoutingErrors.refused(
-                "lastval() is ambiguous, because this connection uses a global sequence, and the database may have drawn later"
-                        + REMEDY
-                        + ", or name the sequence in currval");
     }
 
     /** Checks a query of {@code currval} that the database does not run. */

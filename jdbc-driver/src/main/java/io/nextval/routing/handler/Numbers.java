@@ -38,7 +38,7 @@ final class Numbers {
                 wanted.merge(Objects.requireNonNull(call.sequence()), rows, Math::addExact);
             }
         }
-        Session before = new Session(text, cluster, lastDraws, by);
+        Session before = new Session(text, cluster, lastDraws);
         Map<GlobalName, long[]> drawn = new HashMap<>();
         for (Map.Entry<GlobalName, Integer> each : wanted.entrySet()) {
             drawn.put(each.getKey(), cluster.next(each.getKey(), each.getValue(), by));
@@ -81,57 +81,37 @@ final class Numbers {
         }
     }
 
-    /** Tracks currval and lastval while the rows are filled, starting from the session's values. */
+    /** Tracks currval while the rows are filled, starting from the session's values. */
     private static final class Session {
         private final Map<GlobalName, Long> current = new HashMap<>();
-        private long last;
 
-        Session(NumberedText text, ClusterSession cluster, LastDraws lastDraws, DrawingStatement by)
+        Session(NumberedText text, ClusterSession cluster, LastDraws lastDraws)
                 throws SQLException {
             List<NumberedText.Place> numbers = text.numbers();
-            boolean drawn = false;
-            for (int i = 0; i < numbers.size(); i++) {
-                SequenceCall call = numbers.get(i).call();
-                GlobalName sequence = call.sequence();
-                switch (call.kind()) {
-                    case NEXT -> {
-                        drawn = true;
-                        if (sequence != null) {
-                            current.putIfAbsent(sequence, 0L);
-                        }
-                    }
-                    case CURRENT -> {
-                        boolean later = call.standardForm() && isDrawn(numbers, sequence);
-                        if (sequence != null && !current.containsKey(sequence) && !later) {
-                            lastDraws.requireNoRange(
-                                    new NamedSequence(call.name().qualifier(), sequence));
-                            current.put(sequence, cluster.current(sequence));
-                        }
-                    }
-                    default -> {
-                        if (!drawn) {
-                            last = lastDraws.isLastGlobal() ? cluster.last() : by.lastLocally();
-                        }
-                    }
+            for (NumberedText.Place number : numbers) {
+                SequenceCall call = number.call();
+                GlobalName sequence = Objects.requireNonNull(call.sequence());
+                if (call.kind() == SequenceCall.Kind.NEXT) {
+                    current.putIfAbsent(sequence, 0L);
+                } else if (!current.containsKey(sequence)
+                        && !(call.standardForm() && isDrawn(numbers, sequence))) {
+                    lastDraws.requireNoRange(new NamedSequence(call.name().qualifier(), sequence));
+                    current.put(sequence, cluster.current(sequence));
                 }
             }
         }
 
         void drew(GlobalName sequence, long value) {
             current.put(sequence, value);
-            last = value;
         }
 
         /**
-         * Returns the value of currval or lastval. In the standard syntax, the current value
-         * reflects a draw anywhere in the same row.
+         * Returns the value of currval. In the standard syntax, the current value reflects a draw
+         * anywhere in the same row.
          */
         long value(List<NumberedText.Place> numbers, int index, long[] row) {
             SequenceCall call = numbers.get(index).call();
-            GlobalName sequence = call.sequence();
-            if (sequence == null) {
-                return last;
-            }
+            GlobalName sequence = Objects.requireNonNull(call.sequence());
             for (int i = 0; call.standardForm() && i < row.length; i++) {
                 SequenceCall other = numbers.get(i).call();
                 if (other.kind() == SequenceCall.Kind.NEXT && sequence.equals(other.sequence())) {

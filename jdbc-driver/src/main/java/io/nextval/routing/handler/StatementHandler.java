@@ -156,18 +156,14 @@ class StatementHandler extends Handler implements DrawingStatement {
             return args;
         }
         Route route = connection.route(sql);
-        LastDraws lastDraws = connection.lastDraws();
         if (route instanceof Route.Local local) {
             batchDefinesColumns |= connection.check().isAffectedBy(sql);
-            lastDraws.beforeLocal(local.lastValue());
-            lastDraws.afterLocal(local.lastValue());
+            connection.lastDraws().batched(local.lastValue());
             return args;
         }
         if (route instanceof Route.WithNumbers numbered && !numbered.text().oneRow()) {
             NumberedText text = numbered.text();
-            return lastDraws.leavesLastToDatabase(text)
-                    ? args
-                    : new Object[] {text.literal(drawAhead(text, 1)[0])};
+            return new Object[] {text.literal(drawAhead(text, 1)[0])};
         }
         if (route instanceof Route.Refused refused) {
             throw RoutingErrors.refused(refused.reason());
@@ -261,14 +257,5 @@ class StatementHandler extends Handler implements DrawingStatement {
     @Override
     public final void ended() {
         drawing = null;
-    }
-
-    @Override
-    public final long lastLocally() throws SQLException {
-        try (Statement statement = connection.real().createStatement();
-                ResultSet row = statement.executeQuery("SELECT lastval()")) {
-            row.next();
-            return row.getLong(1);
-        }
     }
 }

@@ -6,7 +6,7 @@ import java.util.stream.IntStream;
 /**
  * What a text that the database executes unchanged does with {@code lastval()}.
  *
- * @param reads whether it calls {@code lastval()} before any draw of its own
+ * @param reads whether it calls {@code lastval()}
  * @param sets whether it certainly draws from a local sequence. Only a SELECT of one call does,
  *     because the database may not evaluate any other call.
  * @param discards whether it makes the session forget {@code lastval()} and each {@code currval}
@@ -16,7 +16,7 @@ public record LastValueUse(boolean reads, boolean sets, boolean discards) {
 
     static LastValueUse of(SqlText sql, List<SequenceCall> calls) {
         return new LastValueUse(
-                SequenceCall.readLast(calls) != null,
+                SequenceCall.readsLast(calls),
                 calls.size() == 1
                         && calls.get(0).kind() == SequenceCall.Kind.NEXT
                         && calls.get(0).isSelectedAlone(sql),

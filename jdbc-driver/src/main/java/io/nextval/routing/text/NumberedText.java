@@ -107,25 +107,9 @@ public record NumberedText(
         return before.size();
     }
 
-    /** Whether it calls {@code lastval()} before any draw. */
-    public boolean readsLast() {
-        return SequenceCall.readLast(numbers.stream().map(Place::call).toList()) != null;
-    }
-
-    /** Whether it has another call than {@code lastval()}. */
-    public boolean namesSequence() {
-        return numbers.stream().anyMatch(number -> number.call().isListed());
-    }
-
     /** Returns the sequence that messages name. */
     public GlobalName firstSequence() {
-        for (Place number : numbers) {
-            GlobalName sequence = number.call().sequence();
-            if (sequence != null) {
-                return sequence;
-            }
-        }
-        return new GlobalName("", "lastval()");
+        return Objects.requireNonNull(numbers.get(0).call().sequence());
     }
 
     /** Returns the statement with a bind parameter for each number. */

@@ -160,14 +160,10 @@ public final class Router {
     }
 
     private Route withoutListed(SqlText sql, List<SequenceCall> calls) {
-        boolean last = calls.stream().anyMatch(call -> call.kind() == SequenceCall.Kind.LAST);
-        if (last && calls.size() == 1 && calls.get(0).isSelectedAlone(sql)) {
+        if (SequenceCall.readsLast(calls)
+                && calls.size() == 1
+                && calls.get(0).isSelectedAlone(sql)) {
             return new Route.LastDrawn(sql.whole());
-        }
-        boolean drawsLocally =
-                calls.stream().anyMatch(call -> call.kind() == SequenceCall.Kind.NEXT);
-        if (last && !drawsLocally && !isSeveral(sql)) {
-            return numbered(sql, calls);
         }
         Route merged = CatalogQuery.route(sql, listed);
         if (merged != null) {
@@ -223,24 +219,17 @@ public final class Router {
                             + " statement that also calls a global sequence; write the name in"
                             + " the statement");
         }
-        List<SequenceCall> numbers =
-                calls.stream()
-                        .filter(call -> call.isListed() || call.kind() == SequenceCall.Kind.LAST)
-                        .toList();
-        SequenceCall last = SequenceCall.readLast(numbers);
-        if (last != null && followsAWrite(sql, last)) {
+        if (SequenceCall.readsLast(calls)) {
             return new Route.Refused(
-                    "lastval() is not supported in RETURNING or after a WITH clause that inserts, because the driver reads it before the statement runs; return the id column instead");
+                    "lastval() is not supported in a statement that calls a global sequence; name the sequence in currval");
         }
+        List<SequenceCall> numbers = calls.stream().filter(SequenceCall::isListed).toList();
         List<Occurrence> occurrences = Occurrences.of(sql, numbers);
         for (Occurrence occurrence : occurrences) {
             if (!occurrence.isLegal()) {
                 SequenceCall call = occurrence.call();
                 return new Route.Refused(
-                        "the global sequence "
-                                + (call.sequence() == null ? "of lastval()" : call.sequence())
-                                + ' '
-                                + occurrence.refusal());
+                        "the global sequence " + call.sequence() + ' ' + occurrence.refusal());
             }
         }
         if (sql.vendor().hasNumberedParameters()) {
@@ -253,16 +242,6 @@ public final class Router {
             }
         }
         return new Route.WithNumbers(NumberedText.of(sql, occurrences));
-    }
-
-    private static boolean followsAWrite(SqlText sql, SequenceCall call) {
-        for (int i = 0; i < call.first(); i++) {
-            if (sql.isWord(i, "returning")
-                    || (sql.isSymbol(i, "(") && sql.isWord(i + 1, "insert"))) {
-                return true;
-            }
-        }
-        return false;
     }
 
     private static boolean isSeveral(SqlText sql) {

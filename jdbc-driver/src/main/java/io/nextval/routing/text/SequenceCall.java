@@ -86,19 +86,15 @@ public record SequenceCall(
         return List.copyOf(current);
     }
 
-    /** Returns the final call of {@code lastval()} that precedes all draws; null if none does. */
-    static @Nullable SequenceCall readLast(List<SequenceCall> calls) {
-        return calls.stream()
-                .takeWhile(call -> call.kind != Kind.NEXT)
-                .filter(call -> call.kind == Kind.LAST)
-                .reduce((earlier, later) -> later)
-                .orElse(null);
+    static boolean readsLast(List<SequenceCall> calls) {
+        return calls.stream().anyMatch(call -> call.kind == Kind.LAST);
     }
 
-    /** Returns whether the whole text is a SELECT of this call. */
+    /** Returns whether the whole text is a SELECT of this call, with or without a label. */
     boolean isSelectedAlone(SqlText sql) {
         int end = sql.size() - (sql.isSymbol(sql.size() - 1, ";") ? 1 : 0);
-        return sql.isWord(0, "select") && first == 1 && last == end - 1;
+        int label = last + (sql.isWord(last + 1, "as") ? 2 : 1);
+        return sql.isWord(0, "select") && first == 1 && end <= label + 1;
     }
 
     boolean isListed() {

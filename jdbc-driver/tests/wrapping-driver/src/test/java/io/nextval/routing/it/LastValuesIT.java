@@ -100,27 +100,40 @@ final class LastValuesIT {
     }
 
     @Test
-    void lastvalIsNotReadBeforeAnInsertOfItsOwnStatementOrBatch() throws SQLException {
-        Numbers.run(connection, "CREATE TEMP TABLE notes (id serial)");
-        String note = "INSERT INTO notes DEFAULT VALUES";
+    void theDatabaseEvaluatesALocalLastvalAtItsPlace() throws SQLException {
+        Numbers.run(connection, "CREATE TEMP TABLE notes (id serial, n bigint)");
+        String note = "INSERT INTO notes (n) VALUES (lastval())";
         String reference = "INSERT INTO t VALUES (lastval())";
-        Numbers.run(connection, note);
-        for (String sql :
-                List.of(note + " RETURNING lastval()", "WITH n AS (" + note + ") " + reference)) {
-            assertThatThrownBy(() -> Numbers.run(connection, sql))
-                    .hasFieldOrPropertyWithValue("SQLState", "0AX00");
-        }
+        Numbers.run(connection, LOCAL, note);
+        assertThat(Numbers.of(connection, note + " RETURNING lastval()")).containsExactly(2L);
         try (Statement batch = connection.createStatement()) {
             batch.addBatch(note);
             batch.addBatch(reference);
-            batch.addBatch("INSERT INTO notes VALUES (nextval('orders'))");
-            batch.addBatch("INSERT INTO t VALUES (currval('orders'))");
+            batch.addBatch("INSERT INTO t VALUES (nextval('orders'))");
             assertThatThrownBy(() -> batch.addBatch(reference))
                     .hasFieldOrPropertyWithValue("SQLState", "0AX00");
             batch.executeBatch();
         }
+        assertThat(Numbers.of(connection, "SELECT n FROM notes ORDER BY id"))
+                .containsExactly(1L, 2L, 3L);
         assertThat(Numbers.of(connection, "SELECT id FROM t ORDER BY id"))
-                .containsExactly(2L, 100L);
+                .containsExactly(3L, 100L);
+    }
+
+    @Test
+    void lastvalIsRefusedBesideAGlobalSequence() {
+        assertFails("SELECT nextval('orders'), nextval('local'), lastval()", "0AX00");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"%s AS id", "%s id;", "pg_catalog.%s"})
+    void aSelectOfOneCallMayHaveALabelOrASchema(String form) throws SQLException {
+        String select = "SELECT " + form;
+        Numbers.run(connection, LOCAL, GLOBAL);
+        assertThat(Numbers.of(connection, select.formatted("lastval()"))).containsExactly(100L);
+
+        Numbers.run(connection, select.formatted("nextval('local')"));
+        assertThat(Numbers.of(connection, select.formatted("lastval()"))).containsExactly(6L);
     }
 
     @Test
@@ -160,7 +173,7 @@ final class LastValuesIT {
         assertThat(Numbers.of(connection, "SELECT currval('local')")).containsExactly(5L);
         Numbers.run(connection, GLOBAL);
         assertThat(Numbers.of(connection, "SELECT lastval()")).containsExactly(101L);
-        Numbers.run(connection, "INSERT INTO t (id, n) VALUES (3, lastval())");
+        Numbers.run(connection, "INSERT INTO t (id, n) VALUES (3, currval('orders'))");
         assertThat(Numbers.of(connection, "SELECT n FROM t WHERE id < currval('orders')"))
                 .containsExactly(101L);
         Numbers.of(connection, "SELECT nextval('local')");
@@ -196,7 +209,8 @@ final class LastValuesIT {
     @ValueSource(
             strings = {
                 "INSERT INTO t VALUES (lastval(), nextval('local'))",
-                "INSERT INTO t VALUES (lastval()); SELECT 1"
+                "INSERT INTO t VALUES (lastval())",
+                "SELECT nextval('local') WHERE false; INSERT INTO t VALUES (lastval())"
             })
     void theDatabaseReadsLastvalOnlyIfItHasDrawnLast(String sql) throws SQLException {
         Numbers.run(connection, LOCAL, GLOBAL);
@@ -245,17 +259,32 @@ final class LastValuesIT {
     }
 
     @Test
-    void discardNeedsNoCluster() throws SQLException, IOException {
+    void aDiscardThatHasNotRunDoesNotExposeTheLocalValue() throws SQLException {
+        Numbers.run(connection, LOCAL, GLOBAL);
+        try (Statement batch = connection.createStatement()) {
+            batch.addBatch("DISCARD SEQUENCES");
+        }
+
+        assertFails("SELECT lastval()", "0AX00");
+    }
+
+    @Test
+    void inAnOutageLastvalTimesOutAndDiscardSucceeds() throws SQLException, IOException {
         String address =
                 Sql.rows("jdbc:nextval:" + CLUSTER, "SELECT client_address FROM nextval.nodes")
                         .get(0);
         try (ClientRelay relay =
                 new ClientRelay(Integer.parseInt(address.replaceFirst(".*:", "")))) {
             connection.close();
-            connection = open("127.0.0.1:" + relay.port() + "&nextval.retryTimeout=5000");
+            connection = open("127.0.0.1:" + relay.port() + "&nextval.retryTimeout=20000");
             Numbers.run(connection, GLOBAL);
 
             relay.mode(ClientRelay.Mode.CUT);
+            try (Statement statement = connection.createStatement()) {
+                statement.setQueryTimeout(1);
+                assertThatThrownBy(() -> statement.execute("SELECT lastval()"))
+                        .hasFieldOrPropertyWithValue("SQLState", "57014");
+            }
             Numbers.run(connection, "DISCARD ALL");
 
             assertFails("SELECT lastval()", "55000");
