@@ -77,21 +77,23 @@ public final class IdRepair {
             report.accept(
                     "Restart the applications that hold blocks of ids, as Hibernate's optimizers do.");
         }
-        for (Move move : moves) {
-            if (move.isNeeded()) {
-                requireEveryDatabase(move.name());
-            }
-        }
+        requireEveryDatabase(moves);
     }
 
-    /** A partial move is better than none, so this check comes after it. */
-    private void requireEveryDatabase(QualifiedName name) throws SQLException, IOException {
-        RangeMark mark = RangeMark.of(ClusterMark.comment(cluster, name));
-        if (mark != null && !ids.cover(name, mark)) {
+    /** A partial move is better than none, so this check comes last. */
+    private void requireEveryDatabase(List<Move> moves) throws SQLException {
+        List<String> doubtful = new ArrayList<>();
+        for (Move move : moves) {
+            RangeMark mark = RangeMark.of(ClusterMark.comment(cluster, move.name()));
+            if (mark != null && !ids.cover(move.name(), mark)) {
+                doubtful.add(move.name().toSql());
+            }
+        }
+        if (!doubtful.isEmpty()) {
             throw new StartupException(
                     StartupException.EXIT_FAILURE,
-                    "%s may still repeat ids, because the file lacks a database that holds its ranges, or that database has a new address. Run the command with every database, and then restart the applications that hold ids"
-                            .formatted(name.toSql()));
+                    "%s may still repeat ids, because the file lacks a database that has held ranges. Add it, and run the command again. If the file is complete, and only an address has changed, no action is needed"
+                            .formatted(String.join(", ", doubtful)));
         }
     }
 

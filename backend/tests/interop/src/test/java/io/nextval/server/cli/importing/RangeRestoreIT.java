@@ -337,6 +337,7 @@ final class RangeRestoreIT {
         String output = run(marksOthers ? 1 : 0, "reconcile", NEW, idFile());
 
         assertThat(output.contains("the file lacks a database")).isEqualTo(marksOthers);
+        assertThat(run(marksOthers ? 1 : 0, "reconcile", NEW, idFile())).contains("already past");
         assertThat(next(NEW, ORDERS)).isEqualTo(END + 5 + MARGIN + 1);
     }
 
