@@ -167,7 +167,10 @@ public final class Router {
         }
         Route merged = CatalogQuery.route(sql, listed);
         if (merged != null) {
-            return merged;
+            return SequenceCall.readsLast(calls)
+                    ? new Route.Refused(
+                            "lastval() is not supported in a query of the sequences' catalog; select it separately")
+                    : merged;
         }
         List<Integer> names = new ArrayList<>();
         boolean draws = false;

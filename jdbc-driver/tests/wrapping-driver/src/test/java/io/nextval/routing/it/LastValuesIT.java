@@ -123,6 +123,7 @@ final class LastValuesIT {
     @Test
     void lastvalIsRefusedBesideAGlobalSequence() {
         assertFails("SELECT nextval('orders'), nextval('local'), lastval()", "0AX00");
+        assertFails("SELECT lastval(), sequencename FROM pg_sequences", "0AX00");
     }
 
     @ParameterizedTest
