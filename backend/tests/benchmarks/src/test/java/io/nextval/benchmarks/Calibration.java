@@ -1,7 +1,6 @@
 package io.nextval.benchmarks;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -23,8 +22,7 @@ import java.util.stream.IntStream;
  * The speed of the machine at one moment, measured without Nextval.
  *
  * @param fsyncMicros an append of 4 KiB and its fsync
- * @param roundTripMicros one byte to another thread and back, over TCP on the loopback interface,
- *     with a pair of threads for each core
+ * @param roundTripMicros one byte to another socket and back, over TCP on the loopback interface
  * @param computationMillis a fixed computation on every core at once
  * @param stolenTicks the processor time that the hypervisor has withheld since the boot
  * @param allTicks all processor time since the boot
@@ -39,7 +37,7 @@ public record Calibration(
 
     private static final int REPETITIONS = 9;
     private static final int FSYNCS = 100;
-    private static final int ROUND_TRIPS = 2_000;
+    private static final int ROUND_TRIPS = 10_000;
     private static final int STEPS = 30_000_000;
     private static final double STOLEN_SHARE_MAX = 0.05;
     private static final Executor NEW_THREAD = task -> new Thread(task).start();
@@ -73,7 +71,7 @@ public record Calibration(
      */
     public static Calibration measure(Path directory) throws IOException {
         double fsync = fsyncNanos(directory) / 1e3;
-        double roundTrip = meanRoundTripNanos() / 1e3;
+        double roundTrip = roundTripNanos() / 1e3;
         double computation = medianNanos(1, Calibration::computeOnEveryCore) / 1e6;
         // The fields are user, nice, system, idle, iowait, irq, softirq and steal.
         long[] ticks =
@@ -137,49 +135,21 @@ public record Calibration(
         }
     }
 
-    /** A lone pair is twice as fast whenever the scheduler leaves both threads on one core. */
-    private static double meanRoundTripNanos() {
-        return IntStream.range(0, Runtime.getRuntime().availableProcessors())
-                .mapToObj(
-                        core ->
-                                CompletableFuture.supplyAsync(
-                                        Calibration::roundTripNanos, NEW_THREAD))
-                .toList()
-                .stream()
-                .mapToDouble(CompletableFuture::join)
-                .average()
-                .orElseThrow();
-    }
-
-    private static double roundTripNanos() {
+    /** One thread serves both ends, because the placement of two would change the time twofold. */
+    private static double roundTripNanos() throws IOException {
         InetAddress loopback = InetAddress.getLoopbackAddress();
         try (ServerSocket listener = new ServerSocket(0, 1, loopback);
                 Socket client = new Socket(loopback, listener.getLocalPort());
                 Socket server = listener.accept()) {
             client.setTcpNoDelay(true);
             server.setTcpNoDelay(true);
-            CompletableFuture<Void> echo =
-                    CompletableFuture.runAsync(() -> echo(server), NEW_THREAD);
-            double nanos =
-                    medianNanos(
-                            ROUND_TRIPS,
-                            () -> {
-                                client.getOutputStream().write(1);
-                                client.getInputStream().readNBytes(1);
-                            });
-            client.shutdownOutput();
-            echo.join();
-            return nanos;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private static void echo(Socket socket) {
-        try {
-            socket.getInputStream().transferTo(socket.getOutputStream());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            return medianNanos(
+                    ROUND_TRIPS,
+                    () -> {
+                        client.getOutputStream().write(1);
+                        server.getOutputStream().write(server.getInputStream().read());
+                        client.getInputStream().readNBytes(1);
+                    });
         }
     }
 
