@@ -40,6 +40,9 @@ final class Portal {
 
     private long heldBytes;
 
+    /** As in PostgreSQL, only a portal that was bound in a failed transaction can end it. */
+    boolean boundAfterFailure;
+
     /** Whether it has run. */
     boolean done;
 

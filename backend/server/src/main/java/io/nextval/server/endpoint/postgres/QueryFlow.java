@@ -202,7 +202,9 @@ final class QueryFlow {
                             + columns.size()
                             + " columns");
         }
-        kept.keep(bind.portal(), Portal.of(statement, parameters, bind.resultFormats()));
+        Portal portal = Portal.of(statement, parameters, bind.resultFormats());
+        portal.boundAfterFailure = conversation.inFailedTransaction();
+        kept.keep(bind.portal(), portal);
         BackendWriter.plain(output.buffer(), '2');
     }
 
@@ -243,7 +245,7 @@ final class QueryFlow {
             return;
         }
         conversation.at(text);
-        if (!PreparedQuery.endsTransaction(statement.tag())) {
+        if (!portal.boundAfterFailure) {
             refuseInFailedTransaction();
         }
         if (!portal.done || portal.rows != null) {

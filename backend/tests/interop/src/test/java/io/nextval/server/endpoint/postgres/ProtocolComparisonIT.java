@@ -216,6 +216,23 @@ final class ProtocolComparisonIT {
     }
 
     @Test
+    void onlyAPortalFromAfterTheFailureEndsAFailedTransaction() throws IOException {
+        String answers =
+                same(
+                        query("BEGIN"),
+                        parse("a", "ROLLBACK"),
+                        bind("x", "a"),
+                        parse("", "SELEC"),
+                        SYNC,
+                        execute("x", 0),
+                        SYNC,
+                        bind("y", "a"),
+                        execute("y", 0),
+                        SYNC);
+        assertThat(answers).contains("E ERROR 25P02", "C ROLLBACK");
+    }
+
+    @Test
     void aBareParameterKeepsItsType() throws IOException {
         same(
                 parse("", "SELECT $1", INT8),
