@@ -132,12 +132,11 @@ final class Comparison {
     private void describeRun() throws IOException {
         String state = Calibration.judge(calibrations);
         for (Map.Entry<String, String> section : measured.entrySet()) {
-            String run = System.getProperty("bench.run", "") + ", " + state;
             page.put(
                     "runs",
-                    "section | run | systems",
+                    "section | machine | systems",
                     "`" + section.getKey() + "`",
-                    run,
+                    state,
                     section.getValue());
         }
         String header = "calibration | fsync | round trip | computation";
