@@ -77,22 +77,22 @@ public final class IdRepair {
             report.accept(
                     "Restart the applications that hold blocks of ids, as Hibernate's optimizers do.");
         }
-        requireEveryDatabase(moves);
+        requireEveryDatabase();
     }
 
     /** A partial move is better than none, so this check comes last. */
-    private void requireEveryDatabase(List<Move> moves) throws SQLException {
+    private void requireEveryDatabase() throws SQLException {
         List<String> doubtful = new ArrayList<>();
-        for (Move move : moves) {
-            RangeMark mark = RangeMark.of(ClusterMark.comment(cluster, move.name()));
-            if (mark != null && !ids.cover(move.name(), mark)) {
-                doubtful.add(move.name().toSql());
+        for (QualifiedName name : ClusterMark.all(cluster)) {
+            RangeMark mark = RangeMark.of(ClusterMark.comment(cluster, name));
+            if (mark != null && !ids.cover(name, mark)) {
+                doubtful.add(name.toSql());
             }
         }
         if (!doubtful.isEmpty()) {
             throw new StartupException(
                     StartupException.EXIT_FAILURE,
-                    "%s may still repeat ids, because the file lacks a database that has held ranges. Add it, and run the command again. If the file is complete, and only an address has changed, no action is needed"
+                    "%s may still repeat ids, because the file lacks a database that has held ranges. Add it, and run the command again. If the file is complete, an address has changed, or a comment with the record of a range was replaced; run nextval ranges with it"
                             .formatted(String.join(", ", doubtful)));
         }
     }

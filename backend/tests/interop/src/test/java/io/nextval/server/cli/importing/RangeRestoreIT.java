@@ -342,6 +342,17 @@ final class RangeRestoreIT {
     }
 
     @Test
+    void reconcileNamesASequenceThatOnlyAMissingDatabaseUses() throws Exception {
+        execute(NEW, "CREATE SEQUENCE renamed");
+        try (Connection connection = DriverManager.getConnection(NEW)) {
+            QualifiedName other = new QualifiedName("public", "renamed");
+            ClusterMark.set(connection, other, RangeMark.naming(List.of("asia")));
+        }
+
+        assertThat(run(1, "reconcile", NEW, idFile())).contains("public.renamed may still repeat");
+    }
+
+    @Test
     void theMarkSurvivesACommentARenameAndAnImport() throws Exception {
         execute(OLD, "CREATE SEQUENCE renamed INCREMENT 50");
         execute(OLD, "COMMENT ON SEQUENCE renamed IS 'It''s ours'");
