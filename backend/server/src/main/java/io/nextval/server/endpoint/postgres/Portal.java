@@ -40,7 +40,10 @@ final class Portal {
 
     private long heldBytes;
 
-    /** As in PostgreSQL, only a portal that was bound in a failed transaction can end it. */
+    /**
+     * Only such a portal can end a failed transaction. PostgreSQL also spares one from before a
+     * savepoint.
+     */
     boolean boundAfterFailure;
 
     /** Whether it has run. */
