@@ -11,6 +11,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 
@@ -109,8 +110,10 @@ final class ChosenHandler extends StatementHandler {
                             ? cluster(last.clusterSql(), false)
                             : prepared.executeQuery();
         } else if (route instanceof Route.SetFromQuery set) {
+            connection.lastDraws().beforeStatement(List.of());
             rows = set(set);
         } else if (route instanceof Route.Merged merged) {
+            connection.lastDraws().beforeStatement(List.of());
             rows = merged(merged);
         } else {
             throw RoutingErrors.unsupported("this statement");

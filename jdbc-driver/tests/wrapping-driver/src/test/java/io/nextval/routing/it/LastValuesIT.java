@@ -197,6 +197,7 @@ final class LastValuesIT {
                 "INSERT INTO notes (n) VALUES (nextval('orders'))",
                 "INSERT INTO t VALUES (coalesce(7, nextval('local')))",
                 "SELECT nextval('local') WHERE false",
+                "SELECT nextval('local') FROM pg_sequences WHERE sequencename = 'local'",
                 "SELECT setval('local', 50)"
             })
     void lastvalIsRefusedIfTheTextDoesNotShowTheLastDraw(String sql) throws SQLException {
