@@ -47,7 +47,7 @@
 
   <properties>
     <!-- The version of Nextval: of every artifact, the driver, the server and its metrics. -->
-    <revision>0.9.0</revision>
+    <revision>0.10.0</revision>
     <!-- Maven Central requires these. The project has no public addresses yet: set them before you publish. -->
     <nextval.url>https://nextval.invalid</nextval.url>
     <nextval.git>https://nextval.invalid/nextval.git</nextval.git>

@@ -1,6 +1,6 @@
 # Image of a Nextval node, built in the root directory of the unpacked archive:
 #
-#   docker build -f docker/Dockerfile -t nextval/nextval:0.9.0 .
+#   docker build -f docker/Dockerfile -t nextval/nextval:0.10.0 .
 #
 # In the source tree, `backend/bin/nextval version` builds that directory in backend/distribution/target.
 #

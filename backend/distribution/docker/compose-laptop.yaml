@@ -16,7 +16,7 @@
 name: nextval-laptop
 
 x-nextval: &nextval
-  image: nextval/nextval:0.9.0
+  image: nextval/nextval:0.10.0
   pull_policy: never
   read_only: true
   tmpfs: /tmp

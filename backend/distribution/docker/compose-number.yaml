@@ -15,7 +15,7 @@ name: nextval-number
 
 services:
   number:
-    image: nextval/nextval:0.9.0
+    image: nextval/nextval:0.10.0
     build:
       context: ..
       dockerfile: docker/Dockerfile

@@ -18,7 +18,7 @@
 # project on this machine has that name, pass `-p NAME` to every command, from the first one on. This
 # file sets no name, because an existing installation would lose its volumes and start an empty cluster.
 x-container: &container
-  image: nextval/nextval:0.9.0
+  image: nextval/nextval:0.10.0
   pull_policy: never
   read_only: true
   tmpfs: /tmp

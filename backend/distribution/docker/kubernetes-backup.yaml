@@ -49,7 +49,7 @@ spec:
               type: RuntimeDefault
           containers:
             - name: backup
-              image: nextval/nextval:0.9.0
+              image: nextval/nextval:0.10.0
               command:
                 - /opt/nextval/bin/nextval-backup
                 - /var/lib/nextval

@@ -103,7 +103,7 @@ spec:
               app: nextval
       containers:
         - name: nextval
-          image: nextval/nextval:0.9.0
+          image: nextval/nextval:0.10.0
           # A node with an empty volume joins, except while docker/create-cluster allows a new
           # cluster. The permission expires, in case that script is killed before it withdraws it.
           command:

@@ -1,5 +1,5 @@
 apiVersion: v2
 name: nextval
 description: A Nextval cluster. See docs/operate/containers.md.
-version: 0.9.0
-appVersion: 0.9.0
+version: 0.10.0
+appVersion: 0.10.0

@@ -2,7 +2,7 @@
 # Helm would repeat it in upgrades and rollbacks. docker/create-cluster does that.
 
 # The image, built from docker/Dockerfile, and the names of the secrets for its registry.
-image: nextval/nextval:0.9.0
+image: nextval/nextval:0.10.0
 imagePullSecrets: []
 
 # The namespace of the objects, if it is not that of the release.

@@ -48,7 +48,7 @@ public final class NextvalCluster implements Startable {
     /**
      * Creates a cluster of three nodes.
      *
-     * @param image the image name with its tag, for example {@code nextval/nextval:0.9.0}
+     * @param image the image name with its tag, for example {@code nextval/nextval:0.10.0}
      */
     public NextvalCluster(String image) {
         this(DockerImageName.parse(image), 3);

@@ -19,7 +19,7 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * A single Nextval node in a container: {@code new NextvalContainer("nextval/nextval:0.9.0")}.
+ * A single Nextval node in a container: {@code new NextvalContainer("nextval/nextval:0.10.0")}.
  *
  * <p>Clients log in as the superuser, with {@link #getUsername()} and {@link #getPassword()}; both
  * are {@code nextval} by default. The database name is the schema for unqualified names. It is
@@ -61,7 +61,7 @@ public final class NextvalContainer extends JdbcDatabaseContainer<NextvalContain
     /**
      * Creates a container from an image.
      *
-     * @param image the image name with its tag, for example {@code nextval/nextval:0.9.0}
+     * @param image the image name with its tag, for example {@code nextval/nextval:0.10.0}
      */
     public NextvalContainer(String image) {
         this(DockerImageName.parse(image));

@@ -8,7 +8,7 @@ import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Provides the container for URLs such as {@code jdbc:tc:nextval:0.9.0:///public}. Testcontainers
+ * Provides the container for URLs such as {@code jdbc:tc:nextval:0.10.0:///public}. Testcontainers
  * finds this class through the service loader; applications do not call it. The URL parameters
  * {@code user} and {@code password} set the credentials of the container, and are both {@code
  * nextval} by default. {@code TC_INITSCRIPT}, {@code TC_INITFUNCTION}, {@code TC_DAEMON} and {@code

@@ -51,7 +51,7 @@ class NextvalClusterIT {
     @Test
     void drawsOnAfterACrashAsTheDocumentShows() throws SQLException {
         // begin of the example
-        try (NextvalCluster cluster = new NextvalCluster("nextval/nextval:0.9.0")) {
+        try (NextvalCluster cluster = new NextvalCluster("nextval/nextval:0.10.0")) {
             cluster.start();
             try (Connection connection =
                     DriverManager.getConnection(

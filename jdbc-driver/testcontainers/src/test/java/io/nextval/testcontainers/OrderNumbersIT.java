@@ -21,7 +21,7 @@ import java.sql.Statement;
 class OrderNumbersIT {
     @Container
     private static final NextvalContainer NEXTVAL =
-            new NextvalContainer("nextval/nextval:0.9.0").withInitScript("sequences.sql");
+            new NextvalContainer("nextval/nextval:0.10.0").withInitScript("sequences.sql");
 
     @Test
     void numbersAreGivenOut() throws SQLException {

@@ -49,7 +49,7 @@ class ServiceConnectionIT {
         @Bean
         @ServiceConnection
         NextvalContainer nextval() {
-            return new NextvalContainer("nextval/nextval:0.9.0");
+            return new NextvalContainer("nextval/nextval:0.10.0");
         }
     }
     // end of the example

@@ -33,7 +33,7 @@ import java.util.List;
 @EnabledOnOs(value = OS.LINUX, disabledReason = "others have no 127.0.0.2")
 @Tag("nightly")
 final class DocumentedOperationsFaultIT {
-    private static final String VERSION = "nextval-0.9.0";
+    private static final String VERSION = "nextval-0.10.0";
     private static final long DUMP_MARGIN = 10_000_000;
 
     /** Fails a health check early, before it starts a JVM next to nodes that are still starting. */

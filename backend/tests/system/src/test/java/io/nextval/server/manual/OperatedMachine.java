@@ -158,6 +158,6 @@ final class OperatedMachine implements AutoCloseable {
     public void close() throws IOException {
         kill();
         Files.deleteIfExists(
-                file("/opt/nextval-0.9.0/lib")); // it leads out of the test's directory
+                file("/opt/nextval-0.10.0/lib")); // it leads out of the test's directory
     }
 }
