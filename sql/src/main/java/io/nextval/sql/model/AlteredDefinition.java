@@ -6,7 +6,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The definition that ALTER SEQUENCE gives a sequence, by the steps of PostgreSQL's {@code
- * init_params}. Pure. The state machine calls it, so its results must never change.
+ * init_params}. Pure. The state machine calls it, so its results must never change; it removes the
+ * leader blocks until its log has the cluster version for them.
  *
  * <p>PostgreSQL has no ORDER. As in CREATE SEQUENCE, it follows from CACHE unless it is specified.
  * A definition in which the two disagree must have specified ORDER, and keeps it.
@@ -47,24 +48,26 @@ public final class AlteredDefinition {
         boolean accounts = options.accounts() == null ? now.accounts() : options.accounts();
         long summarizeAfter = accounts ? now.summarizeAfterSeconds() : 0;
         return new SequenceDefinition(
-                type,
-                options.start() == null ? now.start() : options.start(),
-                increment,
-                min,
-                max,
-                options.cycle() == null ? now.cycle() : options.cycle(),
-                cache,
-                ordered(now, options.ordered(), cache),
-                options.keepKeysSeconds() == null
-                        ? now.keepKeysSeconds()
-                        : options.keepKeysSeconds(),
-                accounts,
-                numbering,
-                options.loading() == null ? now.loading() : options.loading(),
-                options.isProtected() == null ? now.isProtected() : options.isProtected(),
-                options.summarizeAfterSeconds() == null
-                        ? summarizeAfter
-                        : options.summarizeAfterSeconds());
+                        type,
+                        options.start() == null ? now.start() : options.start(),
+                        increment,
+                        min,
+                        max,
+                        options.cycle() == null ? now.cycle() : options.cycle(),
+                        cache,
+                        ordered(now, options.ordered(), cache),
+                        options.keepKeysSeconds() == null
+                                ? now.keepKeysSeconds()
+                                : options.keepKeysSeconds(),
+                        accounts,
+                        numbering,
+                        options.loading() == null ? now.loading() : options.loading(),
+                        options.isProtected() == null ? now.isProtected() : options.isProtected(),
+                        options.summarizeAfterSeconds() == null
+                                ? summarizeAfter
+                                : options.summarizeAfterSeconds(),
+                        false)
+                .withLeaderBlocks(now.leaderBlocks() || options.leaderBlocks());
     }
 
     private static boolean ordered(

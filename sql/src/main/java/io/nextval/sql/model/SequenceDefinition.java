@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param minValue least value, below maxValue
  * @param maxValue greatest value
  * @param cycle whether the sequence wraps around at its limit
- * @param cache how many values a driver may reserve at once; 1 is none
+ * @param cache how many values a driver or the leader may take at once; 1 is none
  * @param ordered whether values are handed out in strict order across the cluster
  * @param keepKeysSeconds how long a key gets the same number again
  * @param accounts whether it keeps an account of each number
@@ -22,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  * @param loading whether a restore or an import is still loading it, so that it refuses draws
  * @param isProtected whether it refuses to be dropped, and to lose accounts
  * @param summarizeAfterSeconds the age at which settled accounts are summarized; 0 for never
+ * @param leaderBlocks whether the leader issues its values from memory; without this, a sequence
+ *     with CACHE and ORDER is strict
  */
 public record SequenceDefinition(
         DataType dataType,
@@ -37,7 +39,8 @@ public record SequenceDefinition(
         Numbering numbering,
         boolean loading,
         boolean isProtected,
-        long summarizeAfterSeconds) {
+        long summarizeAfterSeconds,
+        boolean leaderBlocks) {
 
     /** The default of KEEP KEYS: 30 days. */
     public static final long KEEP_KEYS_SECONDS = 30 * 86_400L;
@@ -62,6 +65,36 @@ public record SequenceDefinition(
                 ? null
                 : "SUMMARIZE AFTER '%s' is shorter than KEEP KEYS '%s', but a summary keeps no keys: choose a longer age, or a shorter KEEP KEYS"
                         .formatted(Durations.text(afterSeconds), Durations.text(keepKeysSeconds));
+    }
+
+    public Strictness strictness() {
+        if (leaderBlocks) {
+            return Strictness.ORDERED;
+        }
+        return cache > 1 && !ordered ? Strictness.CACHED : Strictness.STRICT;
+    }
+
+    /** The same definition with leader blocks, if they are wanted and its options allow them. */
+    public SequenceDefinition withLeaderBlocks(boolean wanted) {
+        boolean blocks = wanted && cache > 1 && ordered && !accounts;
+        return blocks == leaderBlocks
+                ? this
+                : new SequenceDefinition(
+                        dataType,
+                        start,
+                        increment,
+                        minValue,
+                        maxValue,
+                        cycle,
+                        cache,
+                        ordered,
+                        keepKeysSeconds,
+                        accounts,
+                        numbering,
+                        loading,
+                        isProtected,
+                        summarizeAfterSeconds,
+                        blocks);
     }
 
     /** Whether it has an option that came after the first release. */

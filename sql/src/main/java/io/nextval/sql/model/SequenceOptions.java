@@ -156,7 +156,8 @@ public record SequenceOptions(
                         numbered,
                         loading != null && loading,
                         isProtected != null && isProtected,
-                        summarizeAfterSeconds == null ? 0 : summarizeAfterSeconds);
+                        summarizeAfterSeconds == null ? 0 : summarizeAfterSeconds,
+                        false);
         if (definition.accounts() && !strict) {
             throw invalid(SequenceDefinition.ACCOUNTS_WITH_CACHE);
         } else if (definition.accounts() && definition.cycle()) {
@@ -173,11 +174,17 @@ public record SequenceOptions(
         if (problem != null) {
             throw invalid(problem);
         }
-        return definition;
+        return definition.withLeaderBlocks(leaderBlocks());
+    }
+
+    /** Whether the options ask for leader blocks: they name both a CACHE above 1 and ORDER. */
+    public boolean leaderBlocks() {
+        return cache != null && cache > 1 && Boolean.TRUE.equals(ordered);
     }
 
     /**
      * All options of a definition that every release has, and the others unless they are defaults.
+     * A strict sequence gets NO CACHE, because CACHE with ORDER would create another kind.
      */
     public static SequenceOptions of(SequenceDefinition d) {
         boolean keepsOtherwise = d.keepKeysSeconds() != SequenceDefinition.KEEP_KEYS_SECONDS;
@@ -188,7 +195,7 @@ public record SequenceOptions(
                 .minValue(new Bound(d.minValue()))
                 .maxValue(new Bound(d.maxValue()))
                 .cycle(d.cycle())
-                .cache(d.cache())
+                .cache(d.strictness() == Strictness.STRICT ? 1 : d.cache())
                 .ordered(d.ordered())
                 .keepKeysSeconds(keepsOtherwise ? d.keepKeysSeconds() : null)
                 .accounts(d.accounts() ? true : null)

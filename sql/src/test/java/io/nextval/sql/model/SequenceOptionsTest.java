@@ -34,7 +34,8 @@ class SequenceOptionsTest {
                                 Numbering.NONE,
                                 false,
                                 false,
-                                0));
+                                0,
+                                false));
     }
 
     @ParameterizedTest

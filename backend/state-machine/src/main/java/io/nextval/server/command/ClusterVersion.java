@@ -23,7 +23,9 @@ public final class ClusterVersion {
 
     public static final int V0_5 = 6;
 
-    public static final int CURRENT = V0_5;
+    public static final int V0_10 = 7;
+
+    public static final int CURRENT = V0_10;
 
     private ClusterVersion() {}
 

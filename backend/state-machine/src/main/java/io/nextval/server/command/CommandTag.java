@@ -7,6 +7,7 @@ import static io.nextval.server.command.Feature.BUDGETS;
 import static io.nextval.server.command.Feature.DATABASES;
 import static io.nextval.server.command.Feature.INVARIANTS;
 import static io.nextval.server.command.Feature.KEYS;
+import static io.nextval.server.command.Feature.LEADER_BLOCKS;
 import static io.nextval.server.command.Feature.MEMBERS;
 import static io.nextval.server.command.Feature.STAMPS;
 import static io.nextval.server.command.Feature.SUMMARIES;
@@ -61,6 +62,8 @@ public enum CommandTag {
     ADVANCE_COUNTERS(27, AdvanceCountersCommand::read, STAMPS, SLOT_OWNER, LARGE, REWINDS),
     END_DOCUMENTS(28, EndDocumentsCommand::read, INVARIANTS, SLOT_OWNER),
     SUMMARIZE(29, SummarizeCommand::read, SUMMARIES, SEQUENCER),
+    TAKE_BLOCK(30, TakeBlockCommand::read, LEADER_BLOCKS, SEQUENCER),
+    RETURN_BLOCK(31, ReturnBlockCommand::read, LEADER_BLOCKS, SEQUENCER),
     ADOPT_SLOTS(32, AdoptSlotsCommand::read, BASE, SEQUENCER),
     BARRIER(33, BarrierCommand::read, BASE, ANY),
     PREPARE_TASK(34, PrepareTaskCommand::read, BASE, SEQUENCER),
@@ -75,6 +78,7 @@ public enum CommandTag {
     CHUNK(43, ChunkCommand::read, STAMPS, SEQUENCER),
     CHECK_SEQUENCES(44, CheckSequencesCommand::read, INVARIANTS, SEQUENCER),
     SET_CLUSTER_VERSION(45, SetClusterVersionCommand::read, INVARIANTS, ANY),
+    NAMED_BARRIER(46, BarrierCommand::readNamed, LEADER_BLOCKS, SEQUENCER),
     RECORD_NODE(64, RecordNodeCommand::read, BASE, CATALOG),
     ASSIGN_SLOTS(65, AssignSlotsCommand::read, BASE, CATALOG),
     CREATE_SCHEMA(66, CreateSchemaCommand::read, BASE, CATALOG),

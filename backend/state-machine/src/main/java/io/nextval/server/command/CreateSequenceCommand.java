@@ -16,6 +16,8 @@ import io.nextval.wire.codec.ByteWriter;
 /**
  * Creates a sequence whose options are resolved and checked.
  *
+ * @param definition has no leader blocks, which older nodes cannot read; the state machine adds
+ *     them
  * @param schemaId identifies the incarnation of the schema; 0 for public
  */
 public record CreateSequenceCommand(
@@ -28,6 +30,7 @@ public record CreateSequenceCommand(
         implements Command.Ticketed, Command.OnSequence {
 
     public CreateSequenceCommand {
+        definition = definition.withLeaderBlocks(false);
         Texts.checkSequence(schema, name);
         NumberingCodec.check(NumberingOptions.of(definition.numbering()));
     }
@@ -69,9 +72,15 @@ public record CreateSequenceCommand(
                 readTicket(in),
                 readSchema(in),
                 readSequence(in),
-                DefinitionCodec.read(in),
+                readDefinition(in),
                 in.readBoolean("if not exists"),
                 0);
+    }
+
+    private static SequenceDefinition readDefinition(ByteReader in) {
+        SequenceDefinition definition = DefinitionCodec.read(in);
+        in.require(!definition.leaderBlocks(), "leader blocks in a command,");
+        return definition;
     }
 
     static CreateSequenceCommand readInSchema(ByteReader in) {

@@ -24,10 +24,14 @@ public final class DefinitionCodec {
     /** Flag: the age at which accounts are summarized follows. It is the last bit of the byte. */
     private static final int SUMMARIZE = 128;
 
+    /** A flag in the byte of the data type, because the byte of the other flags is full. */
+    private static final int LEADER_BLOCKS = 128;
+
     private DefinitionCodec() {}
 
     public static void write(ByteWriter out, SequenceDefinition definition) {
-        out.writeByte(typeCode(definition.dataType()));
+        out.writeByte(
+                typeCode(definition.dataType()) | (definition.leaderBlocks() ? LEADER_BLOCKS : 0));
         out.writeSigned(definition.start());
         out.writeSigned(definition.increment());
         out.writeSigned(definition.minValue());
@@ -56,7 +60,8 @@ public final class DefinitionCodec {
 
     /** Reads a definition without checking that its values are consistent. */
     public static SequenceDefinition read(ByteReader in) {
-        DataType type = type(in);
+        int typeByte = in.readByte("data type");
+        DataType type = type(in, typeByte & ~LEADER_BLOCKS);
         long start = in.readSigned("start");
         long increment = in.readSigned("increment");
         long minValue = in.readSigned("minimum");
@@ -75,21 +80,27 @@ public final class DefinitionCodec {
         in.require(
                 (flags & SUMMARIZE) == 0 || summarizeAfter != 0,
                 "an explicitly encoded default value,");
-        return new SequenceDefinition(
-                type,
-                start,
-                increment,
-                minValue,
-                maxValue,
-                (flags & CYCLE) != 0,
-                cache,
-                (flags & ORDERED) != 0,
-                keepKeys,
-                (flags & ACCOUNTS) != 0,
-                (flags & NUMBERING) == 0 ? Numbering.NONE : NumberingCodec.read(in),
-                (flags & LOADING) != 0,
-                (flags & PROTECTED) != 0,
-                summarizeAfter);
+        SequenceDefinition definition =
+                new SequenceDefinition(
+                        type,
+                        start,
+                        increment,
+                        minValue,
+                        maxValue,
+                        (flags & CYCLE) != 0,
+                        cache,
+                        (flags & ORDERED) != 0,
+                        keepKeys,
+                        (flags & ACCOUNTS) != 0,
+                        (flags & NUMBERING) == 0 ? Numbering.NONE : NumberingCodec.read(in),
+                        (flags & LOADING) != 0,
+                        (flags & PROTECTED) != 0,
+                        summarizeAfter,
+                        (typeByte & LEADER_BLOCKS) != 0);
+        in.require(
+                definition.withLeaderBlocks(definition.leaderBlocks()).equals(definition),
+                "leader blocks with options that exclude them,");
+        return definition;
     }
 
     /** Reads the age at which accounts are summarized; 0 is never. */
@@ -113,7 +124,10 @@ public final class DefinitionCodec {
     }
 
     static DataType type(ByteReader in) {
-        int code = in.readByte("data type");
+        return type(in, in.readByte("data type"));
+    }
+
+    private static DataType type(ByteReader in, int code) {
         return switch (code) {
             case 1 -> DataType.SMALLINT;
             case 2 -> DataType.INTEGER;

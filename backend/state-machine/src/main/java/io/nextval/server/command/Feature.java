@@ -38,7 +38,12 @@ public enum Feature {
     /** The option PROTECTED, with snapshot version 12. */
     PROTECTION(ClusterVersion.V0_4),
     /** Summaries of accounts, and the end of the fixed limits on data, with snapshot version 13. */
-    SUMMARIES(ClusterVersion.V0_5);
+    SUMMARIES(ClusterVersion.V0_5),
+
+    /**
+     * Blocks that a leader issues from memory, and barriers with names, with snapshot version 14.
+     */
+    LEADER_BLOCKS(ClusterVersion.V0_10);
 
     private final int version;
 

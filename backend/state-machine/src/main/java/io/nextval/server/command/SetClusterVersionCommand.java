@@ -25,7 +25,8 @@ public record SetClusterVersionCommand(int version) implements Command {
         return switch (version) {
             case ClusterVersion.V0_3 -> Feature.INVARIANTS;
             case ClusterVersion.V0_4 -> Feature.PROTECTION;
-            default -> Feature.SUMMARIES;
+            case ClusterVersion.V0_5 -> Feature.SUMMARIES;
+            default -> Feature.LEADER_BLOCKS;
         };
     }
 

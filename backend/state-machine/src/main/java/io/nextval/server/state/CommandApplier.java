@@ -52,6 +52,7 @@ import io.nextval.server.command.RegisterClientCommand;
 import io.nextval.server.command.RemoveNodeCommand;
 import io.nextval.server.command.ReserveCommand;
 import io.nextval.server.command.RestoreAccountsCommand;
+import io.nextval.server.command.ReturnBlockCommand;
 import io.nextval.server.command.SetBudgetCommand;
 import io.nextval.server.command.SetClusterVersionCommand;
 import io.nextval.server.command.SetGroupsCommand;
@@ -64,6 +65,7 @@ import io.nextval.server.command.SetValueCommand;
 import io.nextval.server.command.SplitCommand;
 import io.nextval.server.command.StartNodeCommand;
 import io.nextval.server.command.SummarizeCommand;
+import io.nextval.server.command.TakeBlockCommand;
 import io.nextval.server.command.UseSequenceCommand;
 import io.nextval.server.command.value.CounterChoice;
 import io.nextval.server.command.value.GrantChange;
@@ -75,6 +77,7 @@ import io.nextval.server.state.clients.ClientTable;
 import io.nextval.server.state.memory.MemoryBudget;
 import io.nextval.server.state.sequences.SequenceTable;
 import io.nextval.server.state.sequences.commands.AccountCommands;
+import io.nextval.server.state.sequences.commands.BlockCommands;
 import io.nextval.server.state.sequences.commands.CounterCommands;
 import io.nextval.server.state.sequences.commands.DatabaseCommands;
 import io.nextval.server.state.sequences.commands.KeyCommands;
@@ -146,7 +149,8 @@ final class CommandApplier {
                 command instanceof AsUserCommand
                         ? apply(command)
                         : applyAs(command, Caller.ANYBODY);
-        issued += issuedBy(answer);
+        // The leader counts the values of a block when it issues them.
+        issued += command instanceof TakeBlockCommand ? 0 : issuedBy(answer);
         return answer;
     }
 
@@ -170,6 +174,8 @@ final class CommandApplier {
             sequences.setKnowsProtection();
         } else if (command.feature() == Feature.SUMMARIES) {
             sequences.setKnowsSummaries();
+        } else if (command.feature() == Feature.LEADER_BLOCKS) {
+            sequences.setKnowsLeaderBlocks();
         }
         return apply(command);
     }
@@ -206,6 +212,8 @@ final class CommandApplier {
             case FORGET_NUMBERS -> accounts.forget((ForgetNumbersCommand) command, choice, caller);
             case ADD_ACCOUNTS -> accounts.add((RestoreAccountsCommand) command, caller, now);
             case SUMMARIZE -> new Summarizing(sequences, (SummarizeCommand) command, now).run();
+            case TAKE_BLOCK -> BlockCommands.take(sequences, (TakeBlockCommand) command, now);
+            case RETURN_BLOCK -> BlockCommands.giveBack(sequences, (ReturnBlockCommand) command);
             case ADOPT_SLOTS -> adoptSlots((AdoptSlotsCommand) command);
             case REMEMBER_DROPS -> rememberDrops();
             // The first command of its feature has the same effect, so applyAs does the work.
@@ -217,7 +225,7 @@ final class CommandApplier {
             case FINISH_TASK -> steps.finish((FinishTaskCommand) command, now);
             case CREATE_STEP -> steps.create((CreateStepCommand) command, now);
             case REGISTER_CLIENT -> registerClient((RegisterClientCommand) command);
-            case BARRIER -> Answers.DONE;
+            case BARRIER, NAMED_BARRIER -> Answers.DONE;
             case SET_BUDGET -> setBudget((SetBudgetCommand) command);
             case AS -> asUser((AsUserCommand) command);
             case CREATE_SCHEMA -> catalog.createSchema((CreateSchemaCommand) command, caller);

@@ -385,12 +385,15 @@ public final class GroupState implements OfflineTransfers.Group {
             case INVARIANTS -> sequences.damage().enforced();
             case PROTECTION -> sequences.knowsProtection();
             case SUMMARIES -> sequences.knowsSummaries();
+            case LEADER_BLOCKS -> sequences.knowsLeaderBlocks();
         };
     }
 
     /** The {@link ClusterVersion} that this group's log proves for all nodes. Thread-safe. */
     public int clusterVersion() {
-        if (knows(Feature.SUMMARIES)) {
+        if (knows(Feature.LEADER_BLOCKS)) {
+            return ClusterVersion.V0_10;
+        } else if (knows(Feature.SUMMARIES)) {
             return ClusterVersion.V0_5;
         } else if (knows(Feature.PROTECTION)) {
             return ClusterVersion.V0_4;

@@ -50,7 +50,9 @@ public final class SnapshotReader {
                 || (version >= SnapshotFormat.WITH_INVARIANTS && in.readBoolean("had transfers"))) {
             state.sequences().transfers().setKnown();
         }
-        if (version >= SnapshotFormat.WITH_SUMMARIES) {
+        if (version >= SnapshotFormat.WITH_LEADER_BLOCKS) {
+            state.sequences().setKnowsLeaderBlocks();
+        } else if (version >= SnapshotFormat.WITH_SUMMARIES) {
             state.sequences().setKnowsSummaries();
         }
         CatalogCodec.read(in, version, state.catalog(), logTimeMillis);

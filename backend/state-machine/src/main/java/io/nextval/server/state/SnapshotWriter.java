@@ -178,7 +178,9 @@ public final class SnapshotWriter {
 
     /** The oldest version that can hold the state. */
     public static int versionOf(GroupState state) {
-        if (state.sequences().knowsSummaries()) {
+        if (state.sequences().knowsLeaderBlocks()) {
+            return SnapshotFormat.WITH_LEADER_BLOCKS;
+        } else if (state.sequences().knowsSummaries()) {
             return SnapshotFormat.WITH_SUMMARIES;
         } else if (state.sequences().knowsProtection()) {
             return SnapshotFormat.WITH_PROTECTION;

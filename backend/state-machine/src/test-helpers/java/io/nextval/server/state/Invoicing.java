@@ -74,7 +74,8 @@ public final class Invoicing {
                         numbering,
                         false,
                         true,
-                        MONTH_SECONDS);
+                        MONTH_SECONDS,
+                        false);
         assertThat(call(ticket -> Requests.createSequence(ticket, NAME, definition)))
                 .isInstanceOf(Answer.Done.class);
     }

@@ -84,6 +84,7 @@ public final class TestDefinitions {
                 numbering,
                 false,
                 false,
-                0);
+                0,
+                false);
     }
 }

@@ -133,7 +133,8 @@ final class SampleCommands {
                                 Numbering.NONE,
                                 true,
                                 false,
-                                0),
+                                0,
+                                false),
                         false,
                         0));
         all.add(

@@ -71,6 +71,7 @@ public final class FailureFrames {
                     case INVARIANTS -> "a sequence cannot be marked as LOADING";
                     case PROTECTION -> "a sequence cannot be marked as PROTECTED";
                     case SUMMARIES -> "accounts cannot be summarized";
+                    case LEADER_BLOCKS -> "a leader cannot take blocks";
                     case BUDGETS -> "a memory budget cannot be set";
                 };
         return new Failure(

@@ -16,14 +16,15 @@ import org.jspecify.annotations.Nullable;
 public record Alteration(
         SequenceDefinition definition, long lastValue, boolean isCalled, @Nullable String problem) {
 
-    /**
-     * Computes what the command would do to the sequence, without changing it.
-     *
-     * @param enforced see {@link Damage#enforced}
-     */
-    public static Alteration of(Sequence sequence, AlterSequenceCommand command, boolean enforced) {
+    /** Computes what the command would do to a sequence of the table, without changing it. */
+    public static Alteration of(
+            Sequence sequence, AlterSequenceCommand command, SequenceTable table) {
+        boolean enforced = table.damage().enforced();
         SequenceDefinition definition =
                 AlteredDefinition.of(sequence.definition(), command.options());
+        if (!table.knowsLeaderBlocks()) {
+            definition = definition.withLeaderBlocks(sequence.definition().leaderBlocks());
+        }
         long lastValue = sequence.lastValue();
         boolean isCalled = sequence.isCalled();
         if (command.restart()) {

@@ -2,7 +2,7 @@ package io.nextval.server.state.sequences;
 
 /**
  * Counts the recent draws of one sequence, per hour and day of log time. A CACHE block counts when
- * it is reserved. The applying thread only.
+ * it is reserved, and what a leader returns is subtracted. The applying thread only.
  *
  * <p>A group may have a million instances, and every draw updates one. So there are only four
  * counters, and only the first changes within an hour. A read approximates a sliding window: the
@@ -62,6 +62,11 @@ public final class RecentDraws {
             begin(hourNow);
         }
         inHour = sum(inHour, count);
+    }
+
+    /** Takes back values of the last {@link #add}. */
+    void subtract(long count) {
+        inHour = Math.max(0, inHour - count);
     }
 
     private void begin(int hourNow) {

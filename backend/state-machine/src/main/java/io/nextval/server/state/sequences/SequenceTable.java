@@ -45,6 +45,7 @@ public final class SequenceTable {
     private final int group;
     private volatile boolean knowsProtection;
     private volatile boolean knowsSummaries;
+    private volatile boolean knowsLeaderBlocks;
     private final Locks locks;
     private final BitSet owned = new BitSet(Slots.COUNT);
     private final long[] counters = new long[Slots.COUNT];
@@ -563,5 +564,15 @@ public final class SequenceTable {
         knowsProtection = true;
         knowsSummaries = true;
         keys.setLimit(limits().keys());
+    }
+
+    /** Whether the log proves that every replica runs release 0.10.0 or newer. Thread-safe. */
+    public boolean knowsLeaderBlocks() {
+        return knowsLeaderBlocks;
+    }
+
+    public void setKnowsLeaderBlocks() {
+        setKnowsSummaries();
+        knowsLeaderBlocks = true;
     }
 }

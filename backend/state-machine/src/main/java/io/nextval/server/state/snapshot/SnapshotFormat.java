@@ -9,7 +9,7 @@ import java.util.zip.CRC32C;
  * The snapshot format, which {@link SnapshotWriter} writes and {@link SnapshotReader} reads.
  *
  * <pre>
- * snapshot  := "NXVS" | version u8 = 5 to 13 | group | log time | applied entries
+ * snapshot  := "NXVS" | version u8 = 5 to 14 | group | log time | applied entries
  *            | budget, from version 9 on
  *            | did the log have a command about transfers, from version 11 on
  *            | catalog | sequences | locks | clients | transfers, from version 10 on
@@ -123,7 +123,10 @@ public final class SnapshotFormat {
      */
     public static final int WITH_SUMMARIES = 13;
 
-    public static final int VERSION = WITH_SUMMARIES;
+    /** The same sections as version 11. A definition may have leader blocks. */
+    public static final int WITH_LEADER_BLOCKS = 14;
+
+    public static final int VERSION = WITH_LEADER_BLOCKS;
     public static final int CHECKSUM_BYTES = 4;
 
     private SnapshotFormat() {}

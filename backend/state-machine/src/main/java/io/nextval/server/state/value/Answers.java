@@ -65,6 +65,12 @@ public final class Answers {
                         + " has no effect");
     }
 
+    public static NoticeText servedByLeader(SequenceName name, long cache) {
+        return new NoticeText(
+                SqlState.SUCCESSFUL_COMPLETION,
+                CodedText.SERVED_BY_LEADER.with(cache, name.name()));
+    }
+
     public static Answer unchanged(String why) {
         return done(SqlState.SUCCESSFUL_COMPLETION, why);
     }

@@ -18,7 +18,10 @@ public enum CodedText {
     /** The first and the last number of a restored summary, and the sequence. */
     SUMMARY_CONFLICT(2, 3),
     /** A restored void number, and the sequence. */
-    VOID_IN_SUMMARY(3, 2);
+    VOID_IN_SUMMARY(3, 2),
+
+    /** The CACHE of a sequence with leader blocks, and the sequence. */
+    SERVED_BY_LEADER(4, 2);
 
     private static final String MARK = "\u0001";
 
@@ -63,6 +66,9 @@ public enum CodedText {
                                     Boolean.parseBoolean(arguments[2])));
             case SUMMARY_CONFLICT ->
                     "conflict in sequence \"%3$s\": the summary of the numbers %1$s to %2$s does not match their accounts here; nothing was added"
+                            .formatted(values);
+            case SERVED_BY_LEADER ->
+                    "sequence \"%2$s\" is served from the leader's memory, so a leader's failure can skip up to %1$s values; specify NO CACHE if it must have no gaps"
                             .formatted(values);
             case VOID_IN_SUMMARY ->
                     "conflict in sequence \"%2$s\": number %1$s is settled and summarized here, and void there; nothing was added"

@@ -120,7 +120,8 @@ final class Choices {
                 numbering,
                 mayLoad && oneIn(25),
                 false,
-                0);
+                0,
+                false);
     }
 
     boolean usesLaterFeatures() {

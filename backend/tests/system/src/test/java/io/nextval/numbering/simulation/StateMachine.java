@@ -96,7 +96,8 @@ final class StateMachine {
                         numbering,
                         false,
                         false,
-                        summarizeAfterSeconds);
+                        summarizeAfterSeconds,
+                        false);
         assertThat(apply(Requests.createSequence(ticket(), NAME, definition)))
                 .isNotInstanceOf(Answer.Rejected.class);
     }

@@ -34,7 +34,19 @@ public final class Creations {
         this.nowMillis = nowMillis;
     }
 
-    /** Finds the sequences whose creation would neither fail nor give a notice. */
+    /**
+     * The definition that a command creates. CACHE with ORDER gives leader blocks only from the
+     * entry on that has the cluster version for them, so earlier entries keep their effect. With
+     * LOADING it stays strict, which is what the dumps of earlier releases mean by it.
+     */
+    static SequenceDefinition asCreated(SequenceDefinition requested, SequenceTable table) {
+        return requested.withLeaderBlocks(table.knowsLeaderBlocks() && !requested.loading());
+    }
+
+    /**
+     * Finds the sequences whose creation would neither fail nor give a notice, except the one about
+     * leader blocks, which a batch omits.
+     */
     public TaskFinding.CreateSequences free(List<NewSequence> sequences) {
         List<Target> free = new ArrayList<>();
         long held = 0;
@@ -42,14 +54,16 @@ public final class Creations {
         int capacity = table.limits().sequences() - table.size();
         for (NewSequence sequence : sequences) {
             SequenceName name = name(sequence);
-            SequenceDefinition definition = sequence.definition();
+            SequenceDefinition definition = asCreated(sequence.definition(), table);
             long more = HeapBytes.sequence(name, definition);
             if (table.look(name) == null
                     && table.memory().hasRoom(bytes + more)
                     && free.size() < capacity
                     && table.hasIdsLeft(slot(name))
                     && DefinitionCheck.problemOf(definition) == null
-                    && (!definition.ordered() || definition.cache() <= 1)
+                    && (!definition.ordered()
+                            || definition.cache() <= 1
+                            || definition.leaderBlocks())
                     && table.droppedNumbers().notice(name, definition, false) == null) {
                 free.add(sequence.target());
                 bytes += more;
@@ -64,7 +78,7 @@ public final class Creations {
         for (NewSequence sequence : sequences) {
             SequenceName name = name(sequence);
             if (table.look(name) == null) {
-                make(table.nextId(slot(name)), name, sequence.definition());
+                make(table.nextId(slot(name)), name, asCreated(sequence.definition(), table));
             }
         }
     }

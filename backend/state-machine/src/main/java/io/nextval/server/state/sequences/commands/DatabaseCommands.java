@@ -122,7 +122,7 @@ public final class DatabaseCommands {
             AlterSequenceCommand alter, String database, Caller caller, long nowMillis) {
         Sequence sequence = available(alter.schema(), alter.name());
         if (sequence != null && caller.owns(sequence.access())) {
-            Alteration to = Alteration.of(sequence, alter, table.damage().enforced());
+            Alteration to = Alteration.of(sequence, alter, table);
             SequenceDefinition definition = to.definition();
             boolean back =
                     (sequence.counters() == null

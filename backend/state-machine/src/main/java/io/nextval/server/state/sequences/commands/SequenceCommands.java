@@ -214,7 +214,7 @@ public final class SequenceCommands {
                             ? Answers.alreadyExists(name)
                             : SequenceRefusals.exists(name));
         }
-        SequenceDefinition definition = command.definition();
+        SequenceDefinition definition = Creations.asCreated(command.definition(), table);
         boolean enforced = table.damage().enforced();
         String problem = DefinitionCheck.problemOf(definition);
         problem =
@@ -235,7 +235,9 @@ public final class SequenceCommands {
         }
         new Creations(table, caller.id(), nowMillis).make(id, name, definition);
         List<NoticeText> notices = new ArrayList<>();
-        if (definition.ordered() && definition.cache() > 1) {
+        if (definition.leaderBlocks()) {
+            notices.add(Answers.servedByLeader(name, definition.cache()));
+        } else if (definition.ordered() && definition.cache() > 1) {
             notices.add(Answers.servedStrictly(name, definition.cache()));
         }
         if (enforced && !definition.loading()) {
@@ -302,7 +304,7 @@ public final class SequenceCommands {
             return AccessRefusals.mustOwn(shown(sequence));
         }
         boolean enforced = table.damage().enforced();
-        Alteration to = Alteration.of(sequence, command, enforced);
+        Alteration to = Alteration.of(sequence, command, table);
         if (to.problem() != null) {
             return SequenceRefusals.badDefinition(to.problem());
         } else if (to.definition().isProtected()
@@ -354,7 +356,12 @@ public final class SequenceCommands {
             notices.addAll(DefinitionCheck.warnings(definition.numbering()));
         }
         boolean said = command.options().ordered() != null || command.options().cache() != null;
-        if (said && definition.ordered() && definition.cache() > 1) {
+        if (definition.leaderBlocks() && !sequence.definition().leaderBlocks()) {
+            notices.add(Answers.servedByLeader(name, definition.cache()));
+        } else if (said
+                && !definition.leaderBlocks()
+                && definition.ordered()
+                && definition.cache() > 1) {
             notices.add(Answers.servedStrictly(name, definition.cache()));
         }
         return BlockLeases.hold(
