@@ -32,7 +32,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 final class Applications implements AutoCloseable {
     private static final int ALLOCATION_SIZE = 50;
-    private static final int ROWS_PER_TRANSACTION = 1_000;
+    static final int ROWS_PER_TRANSACTION = 1_000;
     private static final int REQUESTS_PER_SECOND = 20;
     private static final int ANSWER_SECONDS = 2;
 
@@ -157,16 +157,14 @@ final class Applications implements AutoCloseable {
                         Annotated::new));
     }
 
+    /** Each call of this target commits one transaction. */
+    static Target inserts(Shop shop) {
+        return new Target(shop.name(), false, () -> counter -> shop.insert(ROWS_PER_TRANSACTION));
+    }
+
     private static void measureInserts(List<Shop> shops, Page page, Effort effort)
             throws IOException, SQLException {
-        List<Target> targets = new ArrayList<>();
-        for (Shop shop : shops) {
-            targets.add(
-                    new Target(
-                            shop.name(),
-                            false,
-                            () -> counter -> shop.insert(ROWS_PER_TRANSACTION)));
-        }
+        List<Target> targets = shops.stream().map(Applications::inserts).toList();
         List<Case> cases = targets.stream().map(target -> new Case(target, 1, 1)).toList();
         Case.warmUp(cases, effort.warmUp(24));
         for (int round = 0; round < 3 * effort.rounds(); round++) {

@@ -35,11 +35,12 @@ final class Comparison {
                     "callers",
                     "trickle",
                     "features",
+                    "ordered",
                     "application");
     private static final List<String> FAILURES = new ArrayList<>();
 
     private final Page page = new Page(Path.of(System.getProperty("bench.page", "")));
-    private final Effort effort = Boolean.getBoolean("bench.smoke") ? Effort.SMOKE : Effort.FULL;
+    private final Effort effort = Effort.fromProperties();
     private final Field field = new Field(page, effort);
     private final List<String> selected;
     private final List<Calibration> calibrations = new ArrayList<>();
@@ -103,6 +104,7 @@ final class Comparison {
         alone("failover", servers -> new Failover().measure(servers, page, effort));
         alone("trickle", servers -> Trickle.measure(servers, page, effort));
         alone("features", servers -> new Features(servers, page, effort).measure());
+        alone("ordered", servers -> new Ordered(servers, page, effort).measure());
         // This one is last, because CosId's threads keep trying to reach their database.
         alone(
                 "application",

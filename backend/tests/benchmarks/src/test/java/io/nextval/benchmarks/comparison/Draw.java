@@ -52,13 +52,18 @@ enum Draw {
      * single sequence as a literal.
      */
     Target target(Nextval nextval, Port port, int counters, Inputs inputs) throws SQLException {
+        return target(nextval, port, counters, inputs, this == CACHE ? " CACHE 1000" : "");
+    }
+
+    /** The options of CREATE SEQUENCE do not apply to a draw in series. */
+    Target target(Nextval nextval, Port port, int counters, Inputs inputs, String options)
+            throws SQLException {
         List<String> names = inputs.names(counters);
         String first = names.get(0);
         Optional<Operation> ending = ending().map(operation -> operation.on(first));
         if (inSeries()) {
             nextval.createInvoiceNumbers(first, ending.isPresent());
         } else {
-            String options = this == CACHE ? " CACHE 1000" : "";
             Nextval.forEach(nextval.url(), names, "CREATE SEQUENCE %s" + options);
         }
         boolean named = inSeries() || counters > 1;

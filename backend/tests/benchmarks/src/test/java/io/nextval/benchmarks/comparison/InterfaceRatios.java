@@ -58,8 +58,8 @@ record InterfaceRatios(Features features, Postgres postgres) {
                 name,
                 () -> {
                     String sequence = features.inputs.name();
-                    Pgbench ours = Pgbench.on(features.cluster().postgresUrlOfLeader(), sequence);
-                    Pgbench theirs = Pgbench.on(postgres.url(), sequence);
+                    Pgbench ours = Pgbench.on(features.cluster().postgresUrlOfLeader(), sequence, Kind.STRICT);
+                    Pgbench theirs = Pgbench.on(postgres.url(), sequence, Kind.STRICT);
                     int rounds = features.effort.rounds();
                     compare(
                             name,
@@ -75,8 +75,9 @@ record InterfaceRatios(Features features, Postgres postgres) {
         ifSelected(
                 name,
                 () -> {
-                    try (Target ours = Pipelines.target(features.cluster().postgresUrlOfLeader());
-                            Target theirs = Pipelines.target(postgres.url())) {
+                    String leader = features.cluster().postgresUrlOfLeader();
+                    try (Target ours = Pipelines.target(leader, "piped", Kind.STRICT);
+                            Target theirs = Pipelines.target(postgres.url(), "piped", Kind.STRICT)) {
                         compare(
                                 name,
                                 new Case(ours, 1, 1),

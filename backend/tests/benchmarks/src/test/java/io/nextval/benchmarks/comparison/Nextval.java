@@ -91,6 +91,10 @@ final class Nextval {
                 + credentials.map(Credentials::postgresProperties).orElse("");
     }
 
+    HttpClient httpClientOfLeader() throws IOException {
+        return new HttpClient(httpPorts.get(nodes.indexOf(leader())), credentials);
+    }
+
     /** Returns how to connect a client to the port of the node that leads now. */
     Callable<Client> clients(Port port, boolean literals) {
         String postgres = postgresUrlOfLeader() + (literals ? "&preferQueryMode=simple" : "");
@@ -145,6 +149,11 @@ final class Nextval {
         }
     }
 
+    String strictness(String sequence) throws SQLException {
+        String query = "SELECT strictness FROM nextval.sequences WHERE name = '" + sequence + "'";
+        return Sql.rows(url, query).get(0);
+    }
+
     Target nextval() throws SQLException {
         return new Target("Nextval `nextval`", true, sequences(url, "plain", false));
     }
@@ -157,7 +166,13 @@ final class Nextval {
     static Callable<Caller> sequences(String url, String prefix, boolean keyed)
             throws SQLException {
         List<String> names = IntStream.range(0, Target.COUNTERS).mapToObj(i -> prefix + i).toList();
-        forEach(url, names, "CREATE SEQUENCE %s");
+        return sequences(url, names, "", keyed);
+    }
+
+    /** The options of CREATE SEQUENCE are empty, or begin with a space. */
+    static Callable<Caller> sequences(String url, List<String> names, String options, boolean keyed)
+            throws SQLException {
+        forEach(url, names, "CREATE SEQUENCE %s" + options);
         return () -> connect(url, names, keyed);
     }
 
@@ -175,7 +190,10 @@ final class Nextval {
     void dropSequences() throws SQLException {
         String guarded = "SELECT name FROM nextval.sequences WHERE protected";
         forEach(url, Sql.rows(url, guarded), "ALTER SEQUENCE %s NO PROTECTED");
-        List<String> names = Sql.rows(url, "SELECT sequencename FROM pg_sequences");
+        drop(Sql.rows(url, "SELECT sequencename FROM pg_sequences"));
+    }
+
+    void drop(List<String> names) throws SQLException {
         for (int from = 0; from < names.size(); from += NAMES_PER_DROP) {
             List<String> some = names.subList(from, Math.min(names.size(), from + NAMES_PER_DROP));
             Sql.execute(url, "DROP SEQUENCE " + String.join(", ", some));

@@ -13,8 +13,9 @@ final class Pipelines {
 
     private Pipelines() {}
 
-    static Target target(String url) throws SQLException {
-        Sql.execute(url, "CREATE SEQUENCE piped");
+    /** Creates the sequence. */
+    static Target target(String url, String sequence, Kind kind) throws SQLException {
+        Sql.execute(url, "CREATE SEQUENCE " + sequence + kind.options);
         return new Target(
                 "pipelines",
                 true,
@@ -23,7 +24,7 @@ final class Pipelines {
                     // pgjdbc sends these as separate statements, followed by one Sync.
                     PreparedStatement all =
                             connection.prepareStatement(
-                                    "SELECT nextval('piped');".repeat(STATEMENTS));
+                                    ("SELECT nextval('" + sequence + "');").repeat(STATEMENTS));
                     return Caller.owning(
                             counter -> {
                                 if (!all.getMoreResults()) {

@@ -84,6 +84,11 @@ final class Servers implements AutoCloseable {
         return Objects.requireNonNull(processes.get(name), name).pid();
     }
 
+    /** Sends a signal, such as STOP or CONT. */
+    void signal(String name, String signal) {
+        run("kill", List.of("sh", "-c", "kill -" + signal + " " + pid(name)));
+    }
+
     /** Sends SIGKILL and waits for the exit. */
     void kill(String name) {
         Objects.requireNonNull(processes.get(name), name).destroyForcibly().onExit().join();

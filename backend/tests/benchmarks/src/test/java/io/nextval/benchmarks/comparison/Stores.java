@@ -6,8 +6,6 @@ import io.etcd.jetcd.KV;
 import io.etcd.jetcd.kv.PutResponse;
 import io.etcd.jetcd.maintenance.StatusResponse;
 import io.etcd.jetcd.options.PutOption;
-import io.lettuce.core.RedisClient;
-import io.lettuce.core.api.sync.RedisCommands;
 import io.nextval.testkit.FreePorts;
 
 import org.apache.zookeeper.CreateMode;
@@ -148,30 +146,12 @@ record Stores(Servers servers, Field field) {
         throw new IOException("ZooKeeper has no leader");
     }
 
-    /** A number is the result of INCR. */
     /** Valkey takes turns with Nextval and PostgreSQL. */
     String valkey(Field.Row plain, Field.Row keyed, Field.Row postgres) throws Exception {
-        int port = FreePorts.next();
-        Path data = Servers.directory("valkey");
-        Path settings =
-                Files.write(
-                        data.resolve("valkey.conf"),
-                        List.of(
-                                "bind " + HOST,
-                                "port " + port,
-                                "dir \"" + data + "\"",
-                                "save \"\"",
-                                "appendonly yes",
-                                "appendfsync always"));
-        servers.start("valkey", List.of("valkey-server", settings.toString()));
-        try (RedisClient client = RedisClient.create("redis://" + HOST + ":" + port)) {
-            RedisCommands<String, String> commands =
-                    Servers.await("Valkey's start", () -> client.connect().sync());
-            Caller caller = counter -> commands.incr("c" + counter);
-            try (Target valkey = new Target("Valkey", true, () -> caller)) {
-                field.measureInTurns(plain, keyed, postgres, Field.Row.of(valkey));
-            }
-            return commands.info("server").replaceAll("(?s).*valkey_version:(\\S+).*", "Valkey $1");
+        try (Valkey valkey = new Valkey(servers);
+                Target counters = valkey.counters()) {
+            field.measureInTurns(plain, keyed, postgres, Field.Row.of(counters));
+            return valkey.describe();
         }
     }
 }
