@@ -38,6 +38,11 @@ import java.lang.annotation.Target;
  * entity is inserted, unless it has a value by then. A blank text, and 0 in a primitive, count as
  * no value.
  *
+ * <p>If Hibernate creates the sequence, and only numeric ids without a key, series, period, format
+ * or accounts draw from it, it is {@code CACHE 1000 ORDER}: the ids keep their order, but a failure
+ * of the cluster's leader leaves a gap. Any other new sequence is strict, and an existing sequence
+ * keeps its kind.
+ *
  * <p>Names follow SQL rules: they are folded to lower case unless they are in double quotes. In the
  * name or the schema, <code>{tenant}</code> is replaced by the session's tenant identifier.
  */
@@ -55,9 +60,9 @@ public @interface NextvalSequence {
     /**
      * The least number of values that this JVM allocates at a time, from 1 to 10,000. With more
      * than 1, ids are unique but not ordered across JVMs, and unused ids are lost when the JVM
-     * exits. With 1, each id is drawn on demand, in strict order across the cluster.
+     * exits. With 1, each id is drawn on demand, in order across the cluster.
      *
-     * <p>The default, 0, leaves it to the cluster's URL: ids are strict, unless its property {@code
+     * <p>The default, 0, leaves it to the cluster's URL: ids keep that order, unless its property {@code
      * reserveSequences} names the sequence. Then they come from the JVM's reserve, 50 at least.
      * Formatted texts, the numbers of a key, a series or a period, and the revision numbers of
      * Envers are always drawn on demand.

@@ -74,7 +74,7 @@ final class EntityOwner implements TableOwner {
         return (sequence.schema().isEmpty()
                         ? ""
                         : "CREATE SCHEMA IF NOT EXISTS " + sequence.schemaSql() + "; ")
-                + definition.createSql(sequence, definition.startWith());
+                + cluster.createSql(sequence, definition.startWith(), definition);
     }
 
     /** A number is final, so the documents wait while it would not be what the annotation says. */

@@ -65,6 +65,9 @@ public final class NextvalCluster {
     private final Map<Object, Runnable> stopActions = new ConcurrentHashMap<>();
     private final ReentrantLock lock = new ReentrantLock();
 
+    /** The sequences, as annotations name them, of the attributes that are not surrogate ids. */
+    private final Set<SequenceName> strict = ConcurrentHashMap.newKeySet();
+
     /** The attributes of factories that are being built. Guarded by the lock. */
     private final List<MappedAttribute> attributes = new ArrayList<>();
 
@@ -90,6 +93,9 @@ public final class NextvalCluster {
     }
 
     public void add(MappedAttribute attribute) {
+        if (!attribute.isSurrogateId()) {
+            strict.add(attribute.definition().sequence());
+        }
         lock.lock();
         try {
             attributes.add(attribute);
@@ -366,9 +372,26 @@ public final class NextvalCluster {
             }
             if (step(connection, sequence) == null) {
                 wanted.checkCreatable();
-                statement.execute(wanted.createSql(sequence, startWith));
+                statement.execute(createSql(sequence, startWith, wanted));
             }
         }
+    }
+
+    /**
+     * Returns the statement that creates a sequence. The sequence is ordered if only surrogate ids
+     * draw from it, and otherwise strict, because people read the numbers of other attributes.
+     */
+    public String createSql(SequenceName sequence, long startWith, Definition wanted) {
+        boolean isStrict = strict.stream().anyMatch(each -> mayBeSame(each, wanted.sequence()));
+        return wanted.createSql(sequence, startWith, isStrict);
+    }
+
+    /** A name without a schema is in the connection's schema, which another name may spell out. */
+    private static boolean mayBeSame(SequenceName one, SequenceName other) {
+        return one.name().equals(other.name())
+                && (one.schema().isEmpty()
+                        || other.schema().isEmpty()
+                        || one.schema().equals(other.schema()));
     }
 
     /** The sequence's INCREMENT; null if there is none. */

@@ -140,7 +140,7 @@ public final class SequencePlaces {
                             statements.add("CREATE SCHEMA IF NOT EXISTS " + name.schemaSql());
                         }
                         Definition wanted = merged(users);
-                        statements.add(wanted.createSql(name, start(wanted, users)));
+                        statements.add(cluster.createSql(name, start(wanted, users), wanted));
                     } else {
                         create(name, users);
                         checkRows(name, users, rows);

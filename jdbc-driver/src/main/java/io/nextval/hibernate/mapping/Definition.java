@@ -44,6 +44,7 @@ public record Definition(
         Class<? extends DocumentNumberer.Listener> listener) {
     private static final int ALLOCATION_MAX = 10_000;
     private static final int RESERVE_ALLOCATION = 50;
+    private static final int CACHE_OF_IDS = 1_000;
 
     public static Definition of(NextvalSequence annotation, Member member) {
         String where = where(member);
@@ -176,8 +177,18 @@ public record Definition(
         }
     }
 
-    /** The statement that creates the sequence, with the bounds that a start below zero needs. */
-    public String createSql(SequenceName name, long start) {
+    /** Whether it asks for no key, series, period, format, time zone or accounts. */
+    boolean isPlain() {
+        return !drawsOnDemand() && options.sql().isEmpty();
+    }
+
+    /**
+     * The statement that creates the sequence, with the bounds that a start below zero needs.
+     *
+     * @param isStrict false for an ordered sequence; a cluster with a node before 0.10.0 accepts
+     *     that statement too, and creates a strict one
+     */
+    public String createSql(SequenceName name, long start, boolean isStrict) {
         String bound =
                 incrementBy > 0 && start < 1
                         ? " MINVALUE " + start
@@ -189,6 +200,7 @@ public record Definition(
                 + " INCREMENT BY "
                 + incrementBy
                 + bound
+                + (isStrict ? "" : " CACHE " + CACHE_OF_IDS + " ORDER")
                 + options.sql()
                 + (keepsAccounts() ? " WITH ACCOUNTS" : "")
                 + (summarizeAfter == null ? "" : " " + summarizeAfter.clauses());

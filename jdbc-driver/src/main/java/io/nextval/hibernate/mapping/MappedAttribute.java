@@ -45,6 +45,11 @@ public record MappedAttribute(
                 context.getProperty());
     }
 
+    /** Whether it is a numeric id that says nothing about a document, so that a gap is harmless. */
+    public boolean isSurrogateId() {
+        return isId && type != IdType.STRING && definition.isPlain();
+    }
+
     /** The attribute's name. Requires {@link #isTopLevel}. */
     public String name() {
         return requireNonNull(property).getName();
