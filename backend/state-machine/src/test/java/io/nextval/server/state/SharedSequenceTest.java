@@ -9,12 +9,17 @@ import static io.nextval.server.state.Requests.readyGroup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.server.command.ClusterVersion;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.ForDatabaseCommand;
+import io.nextval.server.command.SetClusterVersionCommand;
 import io.nextval.server.command.SetValueCommand;
 import io.nextval.server.command.UseSequenceCommand;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.value.Answers;
+import io.nextval.sql.error.SqlException;
+import io.nextval.sql.model.SequenceDefinition;
+import io.nextval.sql.model.SequenceOptions;
 import io.nextval.wire.Ticket;
 
 import org.junit.jupiter.api.Test;
@@ -63,6 +68,30 @@ class SharedSequenceTest {
         one(state, new SetValueCommand(call(3), "public", "s", Long.MAX_VALUE, true));
         Command.Ticketed last = new SetValueCommand(call(4), "public", "s", Long.MAX_VALUE, false);
         assertThat(one(state, new ForDatabaseCommand("a", last)).toString()).contains("01NV1");
+    }
+
+    /** A log that release 0.9.0 has written must replay with its refusal. */
+    @Test
+    void aRepeatedCreateIgnoresTheCacheOnlyFromTheClusterVersionOfLeaderBlocks()
+            throws SqlException {
+        GroupState state = readyGroup();
+        SequenceDefinition cached = SequenceOptions.builder().cache(20L).build().resolve();
+        one(state, createFor("a", call(1), cached));
+        assertThat(one(state, createFor("b", call(2), Requests.plain())))
+                .isInstanceOf(Answer.Rejected.class);
+
+        one(state, new SetClusterVersionCommand(ClusterVersion.V0_10));
+
+        assertThat(one(state, createFor("b", call(3), Requests.plain())))
+                .isInstanceOf(Answer.Done.class);
+        assertThat(Objects.requireNonNull(state.sequenceInfo("public", "s")).definition())
+                .isEqualTo(cached);
+    }
+
+    private static Command createFor(
+            String database, Ticket ticket, SequenceDefinition definition) {
+        return new ForDatabaseCommand(
+                database, (Command.Ticketed) createSequence(ticket, "s", definition));
     }
 
     @Test

@@ -21,7 +21,9 @@ import io.nextval.server.state.value.NoticeText;
 import io.nextval.server.state.value.Positions;
 import io.nextval.server.state.value.Refusals;
 import io.nextval.server.state.value.SequenceName;
+import io.nextval.sql.model.AlteredDefinition;
 import io.nextval.sql.model.SequenceDefinition;
+import io.nextval.sql.model.SequenceOptions;
 
 import org.jspecify.annotations.Nullable;
 
@@ -86,7 +88,7 @@ public final class DatabaseCommands {
         SequenceName name = new SequenceName(create.schema(), create.name());
         Sequence there = available(create.schema(), create.name());
         String others = there == null ? null : others(there, database, nowMillis);
-        boolean same = there != null && there.definition().equals(create.definition());
+        boolean same = there != null && satisfies(there.definition(), create.definition());
         if (others != null && !same && !create.ifNotExists()) {
             return SequenceRefusals.existsOtherwise(name, others);
         }
@@ -108,6 +110,30 @@ public final class DatabaseCommands {
             note(name, database, drawn, nowMillis);
         }
         return answer;
+    }
+
+    /**
+     * Whether a repeated CREATE accepts the existing definition. A tool or the owner may have
+     * chosen another kind than the migration, so a statement without CACHE accepts any, and CACHE
+     * with ORDER accepts a strict sequence. Entries before the cluster version of leader blocks
+     * require equal definitions.
+     */
+    private boolean satisfies(SequenceDefinition existing, SequenceDefinition requested) {
+        if (existing.withLeaderBlocks(false).equals(requested)) {
+            return true;
+        }
+        boolean acceptsKind =
+                requested.cache() == 1
+                        ? existing.cache() > 1 && (requested.ordered() || !existing.ordered())
+                        : existing.cache() == 1 && requested.ordered() && existing.ordered();
+        SequenceOptions kind =
+                SequenceOptions.builder()
+                        .cache(requested.cache())
+                        .ordered(requested.ordered())
+                        .build();
+        return table.knowsLeaderBlocks()
+                && acceptsKind
+                && AlteredDefinition.of(existing, kind).withLeaderBlocks(false).equals(requested);
     }
 
     private static boolean isDrawn(Sequence sequence) {
