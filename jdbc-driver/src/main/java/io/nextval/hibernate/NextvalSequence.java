@@ -62,10 +62,10 @@ public @interface NextvalSequence {
      * than 1, ids are unique but not ordered across JVMs, and unused ids are lost when the JVM
      * exits. With 1, each id is drawn on demand, in order across the cluster.
      *
-     * <p>The default, 0, leaves it to the cluster's URL: ids keep that order, unless its property {@code
-     * reserveSequences} names the sequence. Then they come from the JVM's reserve, 50 at least.
-     * Formatted texts, the numbers of a key, a series or a period, and the revision numbers of
-     * Envers are always drawn on demand.
+     * <p>The default, 0, leaves it to the cluster's URL: ids keep that order, unless its property
+     * {@code reserveSequences} names the sequence. Then they come from the JVM's reserve, 50 at
+     * least. Formatted texts, the numbers of a key, a series or a period, and the revision numbers
+     * of Envers are always drawn on demand.
      */
     int allocationSize() default 0;
 
