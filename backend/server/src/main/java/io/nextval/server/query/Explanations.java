@@ -4,7 +4,6 @@ import io.nextval.server.query.plan.FilterPushdown;
 import io.nextval.server.query.plan.LogicalPlan;
 import io.nextval.server.query.run.QueryData;
 import io.nextval.server.query.run.SequenceRow;
-import io.nextval.server.query.view.CatalogRows;
 import io.nextval.server.state.value.Slots;
 import io.nextval.sql.model.QualifiedName;
 import io.nextval.sql.model.SequenceDefinition;
@@ -60,14 +59,17 @@ final class Explanations {
     }
 
     private static String contract(SequenceDefinition definition) {
-        if (CatalogRows.strictness(definition).equals("strict")) {
-            return (definition.cache() > 1
-                            ? "strict (CACHE " + definition.cache() + " ORDER)"
-                            : "strict (NO CACHE ORDER)")
-                    + ": unique, in order across the cluster, no gaps caused by failures";
-        }
-        return "cached (CACHE "
-                + definition.cache()
-                + "): unique, in order within one driver, unused numbers of a block are lost";
+        String cache = definition.cache() > 1 ? "CACHE " + definition.cache() : "NO CACHE";
+        return switch (definition.strictness()) {
+            case STRICT ->
+                    "strict (%s ORDER): unique, in order across the cluster, no gaps caused by failures"
+                            .formatted(cache);
+            case ORDERED ->
+                    "ordered (%s ORDER): unique, in order across the cluster, a failed leader or a lost response leaves a gap"
+                            .formatted(cache);
+            case CACHED ->
+                    "cached (%s): unique, in order within one driver, unused numbers of a block are lost"
+                            .formatted(cache);
+        };
     }
 }

@@ -7,7 +7,6 @@ import io.nextval.server.endpoint.http.AuthorizedRequest;
 import io.nextval.server.endpoint.http.HttpReply;
 import io.nextval.server.endpoint.http.Json;
 import io.nextval.server.query.run.Actor;
-import io.nextval.server.query.view.CatalogRows;
 import io.nextval.server.state.estimate.TimeLeft;
 import io.nextval.server.state.view.CounterList;
 import io.nextval.server.state.view.CounterSummary;
@@ -118,7 +117,7 @@ final class SequenceData {
         json.writeStringField("schema", info.schema());
         json.writeStringField("name", info.name());
         json.writeNumberField("group", row.group());
-        json.writeStringField("contract", CatalogRows.strictness(info.definition()));
+        json.writeStringField("contract", info.definition().strictness().toString());
         json.writeStringField("cache", String.valueOf(info.definition().cache()));
         json.writeBooleanField("cycle", info.definition().cycle());
         json.writeBooleanField("readable", mayRead(actor, info));

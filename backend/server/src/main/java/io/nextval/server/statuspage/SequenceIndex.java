@@ -27,6 +27,10 @@ import java.util.concurrent.TimeUnit;
  * <p>With a hundred thousand sequences, a scan for each request would cost too much. One scan
  * therefore serves all requests for a few seconds. Later requests get it too, while the next scan
  * runs. The result is discarded after a minute without requests.
+ *
+ * <p>A scan reads only this node's replicas, because a linearizable read would make the leaders
+ * return the blocks of all ordered sequences. The position of such a sequence may therefore be the
+ * end of an open block.
  */
 final class SequenceIndex {
     private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(2);

@@ -454,12 +454,15 @@ function showSequence(row, s) {
   row.children[2].title = s.counters === undefined ? '' : 'The open counter that is closest to its end';
   cell(row, 3, 'number', s.readable ? digits(s.hour) : '–', '', ' in the last hour');
   cell(row, 4, '', s.cycle ? 'unlimited (cycles)' : s.ends || '–', 'time left ');
-  cell(row, 5, '', s.contract === 'cached' ? `cached, ${digits(s.cache)}` : s.contract);
+  cell(row, 5, '', hasBlocks(s) ? `${s.contract}, ${digits(s.cache)}` : s.contract);
   cell(row, 6, 'number', String(s.group), 'group ');
 }
 
 const unsettled = of => `${digits(of.open)} open, ${digits(of.void)} void, ${digits(of.skipped)} skipped`;
-const lastValue = of => of.last === '' ? 'none yet' : digits(of.last);
+const hasBlocks = of => of.contract === 'ordered' || of.contract === 'cached';
+
+/** The position of a sequence with blocks may be the end of a block that is not used up. */
+const lastValue = of => of.last === '' ? 'none yet' : `${hasBlocks(of) ? 'up to ' : ''}${digits(of.last)}`;
 
 /** Rows are reused, so the cell may still hold the button of another sequence. */
 function plainCell(row, text, before) {

@@ -21,10 +21,10 @@ final class Describe {
 
     private static final String ONE =
             "SELECT data_type AS \"Type\", start_value AS \"Start\", min_value AS \"Minimum\","
-                    + " max_value AS \"Maximum\", increment_by AS \"Increment\","
-                    + " \"cycle\" AS \"Cycles?\", cache_size AS \"Cache\","
+                    + " max_value AS \"Maximum\", increment AS \"Increment\","
+                    + " \"cycle\" AS \"Cycles?\", cache AS \"Cache\", strictness AS \"Kind\","
                     + " last_value AS \"Last value\""
-                    + FROM;
+                    + " FROM nextval.sequences WHERE schema = ? AND name = ?";
 
     private static final String NUMBERED =
             " FROM nextval.sequences WHERE schema = ? AND name = ? AND (with_series OR per IS NOT NULL"
@@ -123,7 +123,7 @@ final class Describe {
         for (List<String> one : found) {
             done &=
                     session.run(
-                            ONE + "schemaname = ? AND sequencename = ?",
+                            ONE,
                             one,
                             " ".repeat(20) + "Sequence \"" + String.join(".", one) + "\"",
                             "");

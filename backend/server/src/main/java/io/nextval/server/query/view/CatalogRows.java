@@ -170,11 +170,6 @@ public final class CatalogRows {
                 lastValue(s, run));
     }
 
-    /** {@code strict}, or {@code cached} if drivers may reserve blocks of values. */
-    public static String strictness(SequenceDefinition definition) {
-        return definition.cache() > 1 && !definition.ordered() ? "cached" : "strict";
-    }
-
     private static @Nullable Object[] node(NodeRow row, QueryData data) {
         NodeRecord node = row.known().record();
         long led = data.groups().stream().filter(g -> g.leaderNodeId().equals(node.id())).count();

@@ -43,7 +43,7 @@ final class SequenceColumns {
         return switch (column) {
             case 0 -> s.schema();
             case 1 -> s.name();
-            case 2 -> CatalogRows.strictness(d);
+            case 2 -> d.strictness().toString();
             case 3 -> d.cache();
             case 4 -> CatalogRows.lastValue(s, run);
             case 6 -> s.info().epoch();

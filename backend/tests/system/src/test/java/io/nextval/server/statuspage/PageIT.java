@@ -62,7 +62,7 @@ final class PageIT {
             for (int i = 0; i < 60; i++) {
                 statement.execute("CREATE SEQUENCE item_" + i);
             }
-            statement.execute("CREATE SEQUENCE exact START 9007199254740993 CACHE 1000 ORDER");
+            statement.execute("CREATE SEQUENCE exact START 9007199254740993");
 
             statement.execute(
                     "CREATE SEQUENCE bills MAXVALUE 1000 WITH SERIES PER YEAR STARTING MONTH 4 FORMAT '<i>{YY}/{N:4}'");
@@ -76,6 +76,8 @@ final class PageIT {
             }
             statement.execute(
                     "SELECT setval('bills', 850, series => '<img src=x>', on_date => '2026-04-01')");
+            statement.execute("CREATE SEQUENCE from_memory CACHE 1000 ORDER");
+            statement.executeQuery("SELECT NEXTVAL('from_memory')").close();
             statement.execute("CREATE SEQUENCE scarce MAXVALUE 100");
             statement.executeQuery("SELECT NEXTVAL('exact')").close();
             statement.executeQuery("SELECT NEXTVAL('scarce') FROM generate_series(1, 95)").close();
@@ -183,7 +185,16 @@ final class PageIT {
     void showsLargeNumbersExactly() {
         search("exact");
         awaitText("#sequences tbody tr", "9,007,199,254,740,993");
-        assertThat(browser.text("#sequences tbody tr")).contains("strict");
+        assertThat(browser.text("#sequences tbody tr")).contains("strict").doesNotContain("up to");
+    }
+
+    @Test
+    @Tag("nightly")
+    void showsTheLastValueOfAnOrderedSequenceAsABound() {
+        search("from_memory");
+        awaitText("#sequences tbody tr", "from_memory");
+        awaitText("#sequences tbody tr", "up to ");
+        assertThat(browser.text("#sequences tbody tr")).contains("ordered, 1,000");
     }
 
     @Test
@@ -207,7 +218,7 @@ final class PageIT {
         browser.press("\ue007"); // Enter
         awaitText("#range", "51 to ");
         search("ITEM_5");
-        awaitText("#found", "11 of 67 sequences");
+        awaitText("#found", "11 of 68 sequences");
         browser.run("scrollTo(0, 400)");
         int before = updates();
         await().atMost(LIMIT).until(() -> updates() > before + 2);

@@ -14,6 +14,7 @@ import io.nextval.sql.model.NumberingOptions;
 import io.nextval.sql.model.QualifiedName;
 import io.nextval.sql.model.SequenceOptions;
 import io.nextval.sql.model.SequenceOptions.Bound;
+import io.nextval.sql.model.Strictness;
 import io.nextval.sql.statement.CreateSequence;
 import io.nextval.sql.statement.StatementText;
 
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.SQLWarning;
 import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +45,7 @@ final class CreateOperation {
                     "maxvalue",
                     "cycle",
                     "cache",
+                    "order",
                     SequenceDescription.KEEP_KEYS);
 
     private CreateOperation() {}
@@ -70,7 +73,13 @@ final class CreateOperation {
         }
         try (Statement statement = connection.createStatement()) {
             statement.execute(StatementText.of(new CreateSequence(name, false, options)));
-            return WarningHeader.add(reply(201, created, json), statement.getWarnings());
+            SQLWarning warning = statement.getWarnings();
+            if (options.leaderBlocks()) {
+                // During an upgrade, the cluster creates a strict sequence, and warns of that.
+                created = SequenceQueries.describe(connection, name);
+                warning = afterNoticeOfKind(warning);
+            }
+            return WarningHeader.add(reply(201, created, json), warning);
         } catch (SQLException e) {
             if (!SqlState.DUPLICATE_TABLE.equals(e.getSQLState())) {
                 throw e;
@@ -83,6 +92,13 @@ final class CreateOperation {
                     existing.name() + " already exists with " + mismatch, SqlState.DUPLICATE_TABLE);
         }
         return reply(200, existing, json);
+    }
+
+    /** Skips the notice that the sequence is ordered, which would hide a warning after it. */
+    private static @Nullable SQLWarning afterNoticeOfKind(@Nullable SQLWarning first) {
+        return first != null && SqlState.SUCCESSFUL_COMPLETION.equals(first.getSQLState())
+                ? first.getNextWarning()
+                : first;
     }
 
     private static HttpReply reply(int status, SequenceDescription sequence, Json json) {
@@ -99,6 +115,7 @@ final class CreateOperation {
                 .maxValue(bound(parameters.number("maxvalue")))
                 .cycle(parameters.flag("cycle"))
                 .cache(parameters.number("cache"))
+                .ordered(parameters.flag("order"))
                 .keepKeysSeconds(keepKeysSeconds(parameters.text(SequenceDescription.KEEP_KEYS)))
                 .numbering(NumberingFields.options(parameters))
                 .build();
@@ -148,6 +165,11 @@ final class CreateOperation {
                                 "maxvalue", max == null ? null : max.value(), existing.maxValue()),
                         new Option("cycle", requested.cycle(), existing.cycle()),
                         new Option("cache", requested.cache(), existing.cache()),
+                        // Without a cache, the numbers are in order whatever the option says.
+                        new Option(
+                                "order",
+                                existing.cache() > 1 ? requested.ordered() : null,
+                                existing.strictness() != Strictness.CACHED),
                         new Option(
                                 SequenceDescription.KEEP_KEYS,
                                 keepKeys == null ? null : Durations.text(keepKeys),

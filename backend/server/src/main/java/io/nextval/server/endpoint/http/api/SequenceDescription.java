@@ -7,12 +7,14 @@ import io.nextval.sql.model.Interval;
 import io.nextval.sql.model.Numbering;
 import io.nextval.sql.model.QualifiedName;
 import io.nextval.sql.model.SequenceDefinition;
+import io.nextval.sql.model.Strictness;
 
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.Locale;
 
 /**
  * A sequence as the API returns it, with the option names of CREATE SEQUENCE.
@@ -34,6 +36,7 @@ record SequenceDescription(
         long maxValue,
         boolean cycle,
         long cache,
+        Strictness strictness,
         String keepKeys,
         @Nullable Long lastValue,
         Numbering numbering,
@@ -50,7 +53,8 @@ record SequenceDescription(
     /** The columns of {@code nextval.sequences} that {@link #read} requires. */
     static final String COLUMNS =
             "schema, name, data_type, start_value, increment, min_value, max_value, cycle, cache,"
-                    + " last_value, closed_before, counters, keep_keys, status, format_changes, "
+                    + " strictness, last_value, closed_before, counters, keep_keys, status,"
+                    + " format_changes, "
                     + String.join(", ", NumberingFields.NAMES);
 
     /** Describes a sequence that was just created. */
@@ -64,6 +68,7 @@ record SequenceDescription(
                 definition.maxValue(),
                 definition.cycle(),
                 definition.cache(),
+                definition.strictness(),
                 Durations.text(definition.keepKeysSeconds()),
                 null,
                 definition.numbering(),
@@ -87,6 +92,7 @@ record SequenceDescription(
                 row.getLong("max_value"),
                 row.getBoolean("cycle"),
                 row.getLong("cache"),
+                Strictness.valueOf(row.getString("strictness").toUpperCase(Locale.ROOT)),
                 row.getString(KEEP_KEYS),
                 unknown ? null : last,
                 NumberingFields.read(row),
@@ -108,6 +114,7 @@ record SequenceDescription(
         json.writeNumberField("maxvalue", maxValue);
         json.writeBooleanField("cycle", cycle);
         json.writeNumberField("cache", cache);
+        json.writeStringField("strictness", strictness.toString());
         if (!keepKeys.equals(KEEP_KEYS_DEFAULT)) {
             json.writeStringField(KEEP_KEYS, keepKeys);
         }

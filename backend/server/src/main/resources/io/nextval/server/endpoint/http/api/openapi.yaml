@@ -394,6 +394,12 @@ paths:
         - name: cache
           in: query
           schema: { type: integer, format: int64, minimum: 1, default: 1 }
+        - name: order
+          in: query
+          description: >-
+            With a `cache` above 1, whether the numbers keep the order of the calls, as with
+            `CACHE n ORDER`. A failure can then leave a gap.
+          schema: { type: boolean }
         - name: keep_keys
           in: query
           description: >-
@@ -566,7 +572,7 @@ components:
       pattern: "^-?[0-9]+$"
     sequence:
       type: object
-      required: [name, type, start, increment, minvalue, maxvalue, cycle, cache]
+      required: [name, type, start, increment, minvalue, maxvalue, cycle, cache, strictness]
       additionalProperties: false
       properties:
         name:
@@ -584,6 +590,9 @@ components:
         maxvalue: { $ref: "#/components/schemas/number" }
         cycle: { type: boolean }
         cache: { $ref: "#/components/schemas/number" }
+        strictness:
+          enum: [strict, ordered, cached]
+          description: The kind of the sequence, which decides on order and gaps.
         keep_keys:
           type: string
           description: How long idempotency keys are kept. Absent if that is 30 days.

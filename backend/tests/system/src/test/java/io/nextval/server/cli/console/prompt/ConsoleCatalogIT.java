@@ -29,7 +29,7 @@ final class ConsoleCatalogIT {
             console.see(" Schema ").see("public | listed_a").see("public | listed_b");
             console.see("(2 rows)").see(PROMPT).type("\\ds *D_B\r").see("listed_b").see("(1 row)");
             console.see(PROMPT).type("\\d listed_a\r").see("Sequence \"public.listed_a\"\n");
-            console.see("Start").see("Cycles?").see(" 7 |").see("(1 row)");
+            console.see("Start").see("Cycles?").see(" 7 |").see("| strict ").see("(1 row)");
             console.see(PROMPT).type("\\d none\r").see("Did not find any sequence named \"none\".");
             console.see(PROMPT).type("\\dn\r").see("List of schemas\n").see("public");
             console.see("(1 row)").see(PROMPT).type(CTRL_D).awaitEnd();

@@ -201,6 +201,36 @@ final class SequenceApiIT {
     }
 
     @Test
+    void createsEachKindOfSequenceAndComparesARepeatedRequest() throws Exception {
+        String kinds = "/v1/sequences/kind_";
+        assertThat(api.call("PUT", kinds + "a").body()).contains("\"strictness\":\"strict\"");
+        assertThat(api.call("PUT", kinds + "b?cache=50").body()).contains("\"cached\"");
+        var ordered = api.call("PUT", kinds + "c?cache=50&order=true");
+        assertThat(ordered.statusCode()).isEqualTo(201);
+        assertThat(ordered.body()).contains("\"cache\":50,\"strictness\":\"ordered\"");
+        assertThat(ordered.headers().firstValue(WarningHeader.NAME)).isEmpty();
+
+        for (String same : List.of("a?order=true", "c", "c?cache=50", "c?cache=50&order=true")) {
+            assertThat(api.call("PUT", kinds + same).statusCode()).as(same).isEqualTo(200);
+        }
+        assertThat(api.call("PUT", kinds + "b?cache=50&order=true").body())
+                .contains("already exists with order false");
+        assertThat(api.call("PUT", kinds + "c?order=false").body())
+                .contains("already exists with order true");
+        assertThat(api.call("PUT", kinds + "c?cache=1").body())
+                .contains("already exists with cache 50");
+
+        assertThat(api.call("POST", kinds + "c/next?count=2").body()).isEqualTo("1\n2\n");
+        assertThat(api.call("POST", kinds + "c/next").body()).isEqualTo("3\n");
+        assertThat(api.call("GET", kinds + "c").body()).contains("\"last_value\":3,", "ordered");
+
+        api.sql("DROP SEQUENCE kind_c");
+        var again = api.call("PUT", kinds + "c?cache=50&order=true");
+        assertThat(again.headers().firstValue(WarningHeader.NAME).orElseThrow())
+                .contains("had reached 3");
+    }
+
+    @Test
     void drawsAndPreviewsFormattedNumbersPerSeriesAndPeriod() throws Exception {
         String inv = "/v1/sequences/inv";
         String options =
