@@ -110,8 +110,8 @@ public final class Clients {
             if (shared == null || !shared.isConnected()) {
                 return null;
             }
+            // The timer keeps running, so that a lease for one call wakes no thread.
             shared.leases++;
-            shared.cancelLinger();
             return new Lease(key, shared);
         } finally {
             LOCK.unlock();
@@ -159,18 +159,38 @@ public final class Clients {
             }
             shared.endedNanos = System.nanoTime();
             if (!unloading) {
-                // Closing an embedded node takes too long for the timer's thread.
-                Runnable close = () -> closeIfUnused(key, shared, ClientLimits.LINGER_MILLIS);
-                shared.linger =
-                        Threads.later(
-                                ClientLimits.LINGER_MILLIS,
-                                () -> Threads.execute("nextval-close", close));
+                if (shared.linger == null) {
+                    linger(key, shared, ClientLimits.LINGER_MILLIS);
+                }
                 return;
             }
         } finally {
             LOCK.unlock();
         }
         unload();
+    }
+
+    /** Starts the timer that closes an unused client. The caller holds the lock. */
+    private static void linger(Key key, SharedClient shared, long millis) {
+        // Closing an embedded node takes too long for the timer's thread.
+        Runnable check = () -> lingered(key, shared);
+        shared.linger = Threads.later(millis, () -> Threads.execute("nextval-close", check));
+    }
+
+    /** Closes the client, or waits for the rest of the time since its last lease ended. */
+    private static void lingered(Key key, SharedClient shared) {
+        LOCK.lock();
+        try {
+            shared.cancelLinger();
+            long idleMillis = (System.nanoTime() - shared.endedNanos) / 1_000_000;
+            if (shared.leases == 0 && idleMillis < ClientLimits.LINGER_MILLIS && !unloading) {
+                linger(key, shared, ClientLimits.LINGER_MILLIS - idleMillis);
+                return;
+            }
+        } finally {
+            LOCK.unlock();
+        }
+        closeIfUnused(key, shared, ClientLimits.LINGER_MILLIS);
     }
 
     private static void closeIfUnused(Key key, SharedClient shared, int idleMillisMin) {

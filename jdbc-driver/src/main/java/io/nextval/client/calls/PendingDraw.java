@@ -5,6 +5,7 @@ import io.nextval.client.Deadline;
 import io.nextval.client.Threads;
 import io.nextval.client.connection.WakeList;
 import io.nextval.client.sequences.SequenceHandle;
+import io.nextval.client.sequences.SequenceIdentity;
 import io.nextval.client.sequences.WaitingCaller;
 import io.nextval.wire.Granted;
 import io.nextval.wire.Notice;
@@ -44,6 +45,16 @@ public final class PendingDraw extends WaitingCaller {
         this.sequence = sequence;
         this.retries = retries;
         this.listener = listener;
+    }
+
+    /** The id from the sequence's last draw; UNKNOWN before it, or if the driver caches values. */
+    public long sequenceId() {
+        return sequence.hasCache() ? SequenceIdentity.UNKNOWN : sequence.id();
+    }
+
+    /** In place of {@link #start}, ends the draw with values that the node has drawn itself. */
+    public void complete(Granted values) {
+        complete(values, 0, count(), List.of());
     }
 
     /** Draws the next values. */
@@ -102,7 +113,7 @@ public final class PendingDraw extends WaitingCaller {
     }
 
     @Override
-    protected boolean isWaiting() {
+    public boolean isWaiting() {
         return !over.get();
     }
 

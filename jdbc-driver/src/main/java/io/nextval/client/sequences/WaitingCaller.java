@@ -30,6 +30,11 @@ public abstract class WaitingCaller {
     /** False once it has values or an error. Later ones are ignored. */
     protected abstract boolean isWaiting();
 
+    /** How many values it wants. */
+    public final int count() {
+        return count;
+    }
+
     /** Gives it {@code size} values of a grant. */
     protected abstract void complete(Granted granted, long from, int size, List<Notice> warnings);
 

@@ -6,6 +6,7 @@ import io.nextval.server.state.GroupState;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -71,7 +72,7 @@ final class GroupHealthProbe {
             return known;
         }
         CompletableFuture<Boolean> asked =
-                replica.read(this::hasSlots)
+                replica.read(List.of(), this::hasSlots)
                         .whenComplete((slots, failure) -> answered(failure == null && slots));
         latest = asked;
         return asked;

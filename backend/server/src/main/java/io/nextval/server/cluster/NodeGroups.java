@@ -391,8 +391,14 @@ public final class NodeGroups implements AutoCloseable {
         return guard == null ? ControlRequestHandler.LATER : guard.answer(question);
     }
 
-    /** Transfers this node's leaderships before it stops; see {@link ControlPlane#handOver}. */
+    /**
+     * Returns the leaders' blocks and transfers this node's leaderships before it stops; see {@link
+     * ControlPlane#handOver}.
+     */
     public void transferLeaderships() {
+        if (raft != null) {
+            raft.returnBlocks();
+        }
         ControlPlane running = control;
         if (running != null && maintenance != null) {
             maintenance.close();

@@ -66,8 +66,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Routes each request: draws go from the event loop straight to their group's proposer, and SQL
- * text goes to a few parser threads.
+ * Routes each request: draws go from the event loop straight to their group's leader, and SQL text
+ * goes to a few parser threads.
  */
 public final class Dispatcher implements RequestHandler, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Dispatcher.class);
@@ -366,7 +366,7 @@ public final class Dispatcher implements RequestHandler, AutoCloseable {
         if (proposal.command().feature() == Feature.BASE
                 || !replica.leading()
                 || replica.allSupport(proposal.command())) {
-            replica.propose(proposal);
+            replica.draw(proposal);
             return;
         }
         afterAHeartbeat(

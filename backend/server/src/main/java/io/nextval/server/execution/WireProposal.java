@@ -97,6 +97,11 @@ final class WireProposal implements Proposal {
         }
     }
 
+    @Override
+    public void served(Answer.Granted values) {
+        replies.reply(requestId, granted(values, notices(values, null)));
+    }
+
     private void pass(Answer answer) {
         if (answer instanceof Answer.Started started) {
             await(postCommitActions.outcome(started), this::applied);

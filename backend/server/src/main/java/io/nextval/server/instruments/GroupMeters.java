@@ -6,6 +6,7 @@ import java.util.concurrent.atomic.LongAdder;
 public final class GroupMeters {
     private final int group;
     private final LongAdder numbers = new LongAdder();
+    private final LongAdder blockNumbers = new LongAdder();
     private final LongAdder commands = new LongAdder();
     private final LongAdder leaderChanges = new LongAdder();
     private final LongAdder snapshotFailures = new LongAdder();
@@ -33,17 +34,29 @@ public final class GroupMeters {
         return group;
     }
 
-    /** Counts numbers that this node issued as the group's leader. */
+    /** Counts numbers that this node issued through the log as the group's leader. */
     public void handedOut(long count) {
         numbers.add(count);
     }
 
     /** How many numbers this node issued as the group's leader. */
     public long numbers() {
-        return numbers.sum();
+        return numbers.sum() + blockNumbers.sum();
     }
 
-    /** Counts the commands of an entry that this node applied, in any role. */
+    /** Counts numbers that this node served from a block, without the log. */
+    public void servedFromBlock(long count) {
+        blockNumbers.add(count);
+    }
+
+    /** How many of the {@link #numbers} came from its blocks. */
+    public long blockNumbers() {
+        return blockNumbers.sum();
+    }
+
+    /**
+     * Counts the commands of an applied entry, in any role, and the draws that its takes report.
+     */
     public void applied(int count) {
         commands.add(count);
     }

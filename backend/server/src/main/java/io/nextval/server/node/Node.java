@@ -19,6 +19,7 @@ import io.nextval.server.endpoint.http.HttpPort;
 import io.nextval.server.endpoint.http.api.SequenceApi;
 import io.nextval.server.endpoint.postgres.PostgresPort;
 import io.nextval.server.execution.Dispatcher;
+import io.nextval.server.execution.PortDraws;
 import io.nextval.server.instruments.AuditLog;
 import io.nextval.server.instruments.Events;
 import io.nextval.server.instruments.Meters;
@@ -152,6 +153,7 @@ public final class Node implements AutoCloseable {
                         new ClusterStatusCollector(
                                 joined, meters, listener::connections, tls, events));
         gate.open(opened(new Dispatcher(joined, clusterStatus, events)));
+        gateway.use(new PortDraws(joined, meters));
         opened(loginUsers).join(joined);
         opened(new Page(http, joined, clusterStatus, events));
         MetricsPage page =

@@ -10,6 +10,14 @@ import java.util.Locale;
 enum Metric {
     NODE_INFO(Type.INFO, "cluster, node, version", "Identifies the node. Always 1."),
     NUMBERS_TOTAL(Type.COUNTER, "group", "Numbers that this node issued as leader."),
+    BLOCK_NUMBERS_TOTAL(
+            Type.COUNTER,
+            "group",
+            "Those of these numbers that came from its blocks of ordered sequences, without a log entry."),
+    OPEN_BLOCKS(
+            Type.GAUGE,
+            "group",
+            "Ordered sequences of which this node holds a block. Each gets a gap if the node fails."),
     CALLS_TOTAL(
             Type.COUNTER,
             "kind, outcome",

@@ -137,6 +137,7 @@ record MetricsCollector(
 
     private static void groupMeters(MetricFamilies families, String group, GroupMeters meters) {
         families.count(Metric.NUMBERS_TOTAL, meters.numbers(), group);
+        families.count(Metric.BLOCK_NUMBERS_TOTAL, meters.blockNumbers(), group);
         families.sizes(Metric.BATCH_CALLS, meters.batches(), group);
         families.durations(Metric.COMMIT_DURATION_SECONDS, List.of(meters.commits()), group);
         families.count(Metric.LEADER_CHANGES_TOTAL, meters.leaderChanges(), group);
@@ -150,6 +151,7 @@ record MetricsCollector(
 
     private void raft(MetricFamilies families, String group, GroupReplica replica) {
         families.gauge(Metric.QUEUE_CALLS, replica.waiting(), group);
+        families.gauge(Metric.OPEN_BLOCKS, replica.memoryDraws().openBlocks(), group);
         families.gauge(Metric.GROUP_LEADER, replica.leading(), group);
         families.gauge(Metric.GROUP_HAS_LEADER, !replica.leader().isEmpty(), group);
         families.gauge(Metric.GROUP_TERM, replica.term(), group);

@@ -58,18 +58,39 @@ public final class GroupReads {
     }
 
     /**
-     * Reads all sequencer groups; those without slots may be left out.
+     * Reads all sequencer groups; those without slots may be left out. Their leaders return all
+     * their blocks, so that every position is exact.
      *
      * @param reader as for {@link GroupReplica#read}; may run several times for a group
      */
     public <T> CompletableFuture<List<T>> all(Function<GroupState, T> reader) {
+        return everywhere(replica -> replica.read(reading(reader)));
+    }
+
+    /** As {@link #all(Function)}, for a reader that uses only the positions of these sequences. */
+    public <T> CompletableFuture<List<T>> all(
+            Set<SequenceName> positions, Function<GroupState, T> reader) {
+        return everywhere(replica -> replica.read(positions, reading(reader)));
+    }
+
+    /** Starts the read of one group. */
+    private interface GroupRead<T> {
+        CompletableFuture<GroupReading<T>> from(GroupReplica replica);
+    }
+
+    private static <T> Function<GroupState, GroupReading<T>> reading(
+            Function<GroupState, T> reader) {
+        return state -> GroupReading.of(state, reader.apply(state));
+    }
+
+    private <T> CompletableFuture<List<T>> everywhere(GroupRead<T> reader) {
         CompletableFuture<List<T>> result = new CompletableFuture<>();
         attempt(reader, 0, System.nanoTime() + TIMEOUT_NANOS, result);
         return result;
     }
 
     private <T> void attempt(
-            Function<GroupState, T> reader,
+            GroupRead<T> reader,
             int repeats,
             long deadlineNanos,
             CompletableFuture<List<T>> result) {
@@ -81,7 +102,7 @@ public final class GroupReads {
             if (empty != null) {
                 skipped.add(empty);
             } else if (replica.group() != GroupState.CATALOG_GROUP) {
-                reads.add(replica.read(state -> GroupReading.of(state, reader.apply(state))));
+                reads.add(reader.from(replica));
             }
         }
         var unused =
@@ -116,7 +137,7 @@ public final class GroupReads {
     }
 
     private <T> void repeat(
-            Function<GroupState, T> reader,
+            GroupRead<T> reader,
             int repeats,
             long deadlineNanos,
             CompletableFuture<List<T>> result) {
@@ -167,21 +188,33 @@ public final class GroupReads {
         return named(Set.of(name), lookup).thenApply(found -> Optional.ofNullable(found.get(name)));
     }
 
+    /** As {@link #named}, for a lookup that does not use the position, and so closes no block. */
+    public <T> CompletableFuture<Optional<T>> withoutPosition(
+            SequenceName name, NameLookup<T> lookup) {
+        return named(Set.of(name), Set.of(), lookup)
+                .thenApply(found -> Optional.ofNullable(found.get(name)));
+    }
+
     /** Reads some sequences; usually only the groups that have them need a quorum. */
     public <T> CompletableFuture<Map<SequenceName, T>> named(
             Set<SequenceName> names, NameLookup<T> lookup) {
+        return named(names, names, lookup);
+    }
+
+    private <T> CompletableFuture<Map<SequenceName, T>> named(
+            Set<SequenceName> names, Set<SequenceName> positions, NameLookup<T> lookup) {
         List<CompletableFuture<GroupReading<Map<SequenceName, T>>>> reads = new ArrayList<>();
         Map<Integer, List<SequenceName>> byGroup = byGroup(names);
         for (Map.Entry<Integer, List<SequenceName>> owned : byGroup.entrySet()) {
             GroupReplica replica = view.replica(owned.getKey());
             if (replica == null) {
-                return search(names, lookup);
+                return search(names, positions, lookup);
             }
             reads.add(
                     replica.read(
-                            state ->
-                                    GroupReading.of(
-                                            state,
+                            owned.getValue().stream().filter(positions::contains).toList(),
+                            reading(
+                                    state ->
                                             GroupReading.lookUp(state, owned.getValue(), lookup))));
         }
         return joined(reads)
@@ -193,7 +226,7 @@ public final class GroupReads {
                                                         readings.stream()
                                                                 .map(GroupReading::value)
                                                                 .toList()))
-                                        : search(names, lookup));
+                                        : search(names, positions, lookup));
     }
 
     private static boolean suffice(
@@ -210,8 +243,9 @@ public final class GroupReads {
     }
 
     private <T> CompletableFuture<Map<SequenceName, T>> search(
-            Set<SequenceName> names, NameLookup<T> lookup) {
-        return all(state -> GroupReading.lookUp(state, names, lookup)).thenApply(GroupReads::union);
+            Set<SequenceName> names, Set<SequenceName> positions, NameLookup<T> lookup) {
+        return all(positions, state -> GroupReading.lookUp(state, names, lookup))
+                .thenApply(GroupReads::union);
     }
 
     /** The names by their owner in this node's slot map; -1 if it has none. */

@@ -166,8 +166,8 @@ public final class PeerClient implements AutoCloseable {
     }
 
     /**
-     * Returns a function that sends the command to a voter without blocking. All requests of one
-     * function have the same call id. Its futures complete on a thread that must not block.
+     * Returns a function that sends the command to a voter without blocking. Its futures complete
+     * on a thread that must not block.
      */
     public Function<RaftPeerId, CompletableFuture<RaftClientReply>> submission(Command command) {
         Message message = PeerRequests.submit(command);

@@ -22,12 +22,10 @@ import io.nextval.server.state.value.Answer;
 import io.nextval.sql.error.SqlState;
 
 import org.apache.ratis.protocol.Message;
-import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.function.Predicate;
 
 /**
@@ -71,23 +69,6 @@ public final class PeerRequests {
                 || command instanceof ChunkCommand;
     }
 
-    /**
-     * The entry for a request that is {@linkplain #acceptable acceptable}. The sender does not know
-     * the group's log time, but the leases and keys that a transfer brings count from it.
-     *
-     * @return null if the entry needs the log time and there is none
-     */
-    public static @Nullable ByteString entry(ByteString content, OptionalLong logTimeMillis) {
-        List<Command> commands = BatchCodec.decode(content.asReadOnlyByteBuffer()).commands();
-        if (commands.stream().noneMatch(FinishTaskCommand.class::isInstance)) {
-            return content;
-        }
-        return logTimeMillis.isEmpty()
-                ? null
-                : UnsafeByteOperations.unsafeWrap(
-                        BatchCodec.encode(new Batch(logTimeMillis.getAsLong(), commands)));
-    }
-
     /** Why a command was rejected, according to its reply; empty if it was accepted. */
     public static String refusal(Message answer) {
         String text = answer.getContent().toStringUtf8();
@@ -95,23 +76,24 @@ public final class PeerRequests {
     }
 
     /**
-     * Whether another node may write this to the log.
+     * The command of a request; null unless another node may write it to the log.
      *
      * @param allSupport whether all nodes can read a command. If not, the request is refused, and
      *     the sender retries
      */
-    public static boolean acceptable(ByteString content, Predicate<Command> allSupport) {
+    public static @Nullable Command command(Message request, Predicate<Command> allSupport) {
+        List<Command> commands;
         try {
-            for (Command command : BatchCodec.decode(content.asReadOnlyByteBuffer()).commands()) {
-                if (!isAllowedFromPeers(command)
-                        || (command.feature() != Feature.BASE && !allSupport.test(command))) {
-                    return false;
-                }
-            }
-            return true;
+            commands = BatchCodec.decode(request.getContent().asReadOnlyByteBuffer()).commands();
         } catch (RuntimeException e) {
-            return false;
+            return null;
         }
+        Command command = commands.size() == 1 ? commands.get(0) : null;
+        return command != null
+                        && isAllowedFromPeers(command)
+                        && (command.feature() == Feature.BASE || allSupport.test(command))
+                ? command
+                : null;
     }
 
     private static boolean isAllowedFromPeers(Command command) {
@@ -123,16 +105,11 @@ public final class PeerRequests {
                 || isStep(command);
     }
 
-    public static Message reply(Batch batch, List<Answer> answers) {
-        if (answers.size() == 1 && isStep(batch.commands().get(0))) {
-            return message(StepAnswers.encode(answers.get(0)));
+    public static Message reply(Command command, Answer answer) {
+        if (isStep(command)) {
+            return message(StepAnswers.encode(answer));
         }
-        for (Answer answer : answers) {
-            if (answer instanceof Answer.Rejected rejected) {
-                return Message.valueOf(text(rejected));
-            }
-        }
-        return Message.valueOf(OK);
+        return Message.valueOf(answer instanceof Answer.Rejected rejected ? text(rejected) : OK);
     }
 
     /** A refusal's message, detail and hint as one line for the operator. */

@@ -1,5 +1,6 @@
 package io.nextval.server.consensus.proposal;
 
+import io.nextval.server.command.BarrierCommand;
 import io.nextval.server.command.ChunkCommand;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.CounterKeyCommand;
@@ -32,6 +33,8 @@ public final class LargeProposals {
             return Math.max(USUAL_BYTES, 3 * chars + 32);
         } else if (plain instanceof ChunkCommand chunk) {
             return USUAL_BYTES + chunk.bytes().length;
+        } else if (plain instanceof BarrierCommand barrier && barrier.positions() != null) {
+            return USUAL_BYTES + BarrierCommand.bytes(barrier.positions());
         }
         return USUAL_BYTES;
     }

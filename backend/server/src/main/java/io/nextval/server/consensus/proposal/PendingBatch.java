@@ -15,17 +15,24 @@ import java.util.concurrent.atomic.AtomicBoolean;
 public final class PendingBatch {
     private final Proposer proposer;
     private final List<Proposal> proposals;
+    private final long term;
     private final AtomicBoolean hasOutcome = new AtomicBoolean();
     private final EntryTimes times = new EntryTimes(System.nanoTime());
     private volatile @Nullable TransactionContext transaction;
 
-    PendingBatch(Proposer proposer, List<Proposal> proposals) {
+    PendingBatch(Proposer proposer, List<Proposal> proposals, long term) {
+        this.term = term;
         this.proposer = proposer;
         this.proposals = proposals;
     }
 
     public int size() {
         return proposals.size();
+    }
+
+    /** Whether the entry may enter the log in this term; see {@link LeaderBlocks.Entry}. */
+    public boolean mayBeAppendedIn(long currentTerm) {
+        return term == 0 || term == currentTerm;
     }
 
     public EntryTimes times() {

@@ -6,8 +6,8 @@ import io.nextval.server.state.value.Answer;
 
 /**
  * A command that waits to be appended to the log. Exactly one of the outcome methods is called,
- * once: on the apply thread, the proposer's thread, or the thread that detects a refusal or
- * failure. None of them may block.
+ * once: on the apply thread, the proposer's thread, the event loop of a term check, or the thread
+ * that detects a refusal or failure. None of them may block.
  */
 public interface Proposal {
 
@@ -22,6 +22,11 @@ public interface Proposal {
 
     /** The command was committed and applied, and this is the state machine's answer. */
     void applied(Answer answer);
+
+    /** The command is a draw that the leader's block has served, and is not in the log. */
+    default void served(Answer.Granted values) {
+        applied(values);
+    }
 
     /**
      * The command was not appended to the log, because this node is not, or no longer, the leader.

@@ -34,6 +34,9 @@ import java.util.concurrent.atomic.AtomicInteger;
  * the log, so the requests of one connection are applied in order of arrival. That is enough for
  * linearizability: values are assigned when the entry is applied, and only then is an answer sent.
  *
+ * <p><b>Blocks.</b> Every command of the group's log passes through here, so {@link LeaderBlocks}
+ * can close the blocks that it concerns. The queue pauses at a command that must wait for a block.
+ *
  * <p><b>Completion.</b> An entry's {@link PendingBatch} reports one outcome: either this node has
  * applied the entry, or Ratis has failed the request. {@link PendingBatch#claimOutcome} decides the
  * race.
@@ -76,6 +79,7 @@ public final class Proposer implements AutoCloseable {
     private final Runnable wakeUp = this::wake;
     private final Executor turns;
     private final Log log;
+    private final LeaderBlocks blocks;
     private volatile boolean leading;
     private volatile boolean closed;
     private volatile boolean stamps;
@@ -83,7 +87,8 @@ public final class Proposer implements AutoCloseable {
     private volatile long busyUntilNanos = System.nanoTime();
 
     /** {@code turns} must run its tasks one at a time, like an event loop. */
-    public Proposer(Executor turns, Log log) {
+    public Proposer(Executor turns, Log log, LeaderBlocks.Replica replica) {
+        this.blocks = new LeaderBlocks(replica, wakeUp);
         this.turns = turns;
         this.log = log;
     }
@@ -120,8 +125,13 @@ public final class Proposer implements AutoCloseable {
         return busyUntilNanos - nowNanos > 0;
     }
 
+    /** The number of requests that wait for the log, or for a block that it is about to give. */
     public int waiting() {
-        return waitingCount.get();
+        return waitingCount.get() + blocks.waiting();
+    }
+
+    public LeaderBlocks blocks() {
+        return blocks;
     }
 
     /** The log time by this node's clock; meaningful only on a current or former leader. */
@@ -184,42 +194,52 @@ public final class Proposer implements AutoCloseable {
     }
 
     private boolean workToDo() {
-        return !waiting.isEmpty() && (!leading || closed || inFlight.get() < IN_FLIGHT_MAX);
+        if (!leading || closed) {
+            return !waiting.isEmpty();
+        }
+        Proposal next = inFlight.get() < IN_FLIGHT_MAX ? waiting.peek() : null;
+        return next != null && !blocks.mustWait(next);
     }
 
     private void send() {
-        List<Proposal> proposals = new ArrayList<>();
-        List<Command> commands = new ArrayList<>();
-        int bytes = 0;
-        while (bytes < BATCH_BYTES_MAX) {
-            Proposal next = waiting.peek();
+        List<Proposal> requests = nextRequests();
+        if (requests.isEmpty()) {
+            return; // refused by close()
+        }
+        waitingCount.addAndGet(-requests.size());
+        inFlight.incrementAndGet();
+        if (requests.size() >= BUSY_REQUESTS_MIN) {
+            busyUntilNanos = System.nanoTime() + BUSY_NANOS;
+        }
+        LeaderBlocks.Entry entry = blocks.entry(requests);
+        List<Command> commands = new ArrayList<>(entry.proposals().size());
+        for (Proposal proposal : entry.proposals()) {
+            commands.add(proposal.command());
+        }
+        PendingBatch batch = new PendingBatch(this, entry.proposals(), entry.term());
+        long wallMillis = stamps ? Batch.stamp(wallClock.millis()) : 0;
+        log.append(BatchCodec.encode(new Batch(clock.millis(), wallMillis, commands)), batch);
+    }
+
+    /** Removes the requests of the next entry from the queue. */
+    private List<Proposal> nextRequests() {
+        List<Proposal> requests = new ArrayList<>();
+        int bytes = blocks.returnBytes();
+        for (Proposal next = waiting.peek(); next != null; next = waiting.peek()) {
             AdjacentProposals several = next instanceof AdjacentProposals all ? all : null;
-            if (next == null) {
-                break;
-            }
             int more = several == null ? LargeProposals.bytes(next.command()) : several.bytes();
-            if (several != null && bytes > 0 && bytes + more > BATCH_BYTES_MAX) {
+            if ((!requests.isEmpty() && bytes + more > BATCH_BYTES_MAX) || blocks.mustWait(next)) {
                 break;
             } else if (!waiting.remove(next)) {
                 continue; // refused by close()
             } else if (several == null) {
-                proposals.add(next);
+                requests.add(next);
             } else {
-                proposals.addAll(several.parts());
+                requests.addAll(several.parts());
             }
             bytes += more;
         }
-        for (Proposal proposal : proposals) {
-            commands.add(proposal.command());
-        }
-        waitingCount.addAndGet(-proposals.size());
-        inFlight.incrementAndGet();
-        if (proposals.size() >= BUSY_REQUESTS_MIN) {
-            busyUntilNanos = System.nanoTime() + BUSY_NANOS;
-        }
-        PendingBatch batch = new PendingBatch(this, proposals);
-        long wallMillis = stamps ? Batch.stamp(wallClock.millis()) : 0;
-        log.append(BatchCodec.encode(new Batch(clock.millis(), wallMillis, commands)), batch);
+        return requests;
     }
 
     private void refuseWaiting() {

@@ -25,8 +25,8 @@ import java.util.function.Function;
  *
  * <p>The known leader gets it first. If there is none, or it does not answer soon, all voters get
  * it at short intervals, and all but the leader refuse. So a voter that hangs delays nothing, and a
- * new leader has the command right after its election. All copies have one call id, by which Ratis
- * recognizes a retry.
+ * new leader has the command right after its election. The log may get several copies, so the
+ * command must be idempotent.
  */
 final class ForwardedCommand {
     /** A leader that is silent for this long may be about to be replaced. */

@@ -23,6 +23,7 @@ import io.nextval.server.instruments.GroupMeters;
 import io.nextval.server.security.tls.ServerTls;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.value.Answer;
+import io.nextval.server.state.value.SequenceName;
 import io.nextval.server.state.view.NotableSequences;
 import io.nextval.server.threads.WakingTask;
 
@@ -68,9 +69,8 @@ public final class GroupReplica implements GroupLog, AutoCloseable {
     private final DivergenceMark divergence = new DivergenceMark();
     private final LargeProposals large = new LargeProposals();
     private final LeaderWaitQueue leaderWaitQueue = new LeaderWaitQueue(this::leaderless);
-    private final LinearizableReads reads;
-    private final LinearizableReads exportReads;
-    private final ExportDigests exportDigests = new ExportDigests();
+    private final ReplicaReads reads;
+    private final MemoryDraws memoryDraws;
     private final LeaderLink link;
     private final NotableSequenceScanner notableScanner = new NotableSequenceScanner(this);
     private final Supplier<Collection<RaftPeer>> nodes;
@@ -100,9 +100,11 @@ public final class GroupReplica implements GroupLog, AutoCloseable {
         this.entries = new EntrySubmitter(group, meters, times);
         this.proposer =
                 new Proposer(
-                        this::onLoop, (entry, batch) -> entries.append(division, entry, batch));
-        this.reads = new LinearizableReads(group, this::submit);
-        this.exportReads = new LinearizableReads(group, ExportDigests.newReader(), this::submit);
+                        this::onLoop,
+                        (entry, batch) -> entries.append(division, entry, batch),
+                        new BlockReplica(this));
+        this.memoryDraws = new MemoryDraws(this, proposer.blocks());
+        this.reads = new ReplicaReads(this);
         this.link = new LeaderLink(group, peers -> PeerClient.ordering(groupId, peers, tls));
     }
 
@@ -192,6 +194,15 @@ public final class GroupReplica implements GroupLog, AutoCloseable {
         } else {
             proposer.offer(proposal);
         }
+    }
+
+    /** As {@link #propose}, but serves a draw from the leader's block if that is possible. */
+    public void draw(Proposal proposal) {
+        memoryDraws.draw(proposal);
+    }
+
+    public MemoryDraws memoryDraws() {
+        return memoryDraws;
     }
 
     /** See {@link Proposer#offerAdjacent}. */
@@ -308,44 +319,27 @@ public final class GroupReplica implements GroupLog, AutoCloseable {
      */
     @Override
     public <T> CompletableFuture<T> read(Function<GroupState, T> reader) {
-        return read(reads, reader);
+        return reads.read(null, reader);
+    }
+
+    /**
+     * As {@link #read(Function)}, which makes the leader return all its blocks. Here it returns
+     * only those of the named sequences, so the reader must not use the position of any other.
+     */
+    public <T> CompletableFuture<T> read(
+            Collection<SequenceName> positions, Function<GroupState, T> reader) {
+        return reads.read(positions, reader);
     }
 
     /** As {@link #read}, at an entry at which every replica computes its {@link #exportDigest}. */
     @Override
     public <T> CompletableFuture<T> readForExport(Function<GroupState, T> reader) {
-        return read(exportReads, state -> lastKnown(reader)); // Taking a view needs the lock.
+        return reads.readForExport(reader);
     }
 
     /** The hash of this replica's export at an entry; null if it has none, or none yet. */
     public @Nullable String exportDigest(long entry) {
-        return exportDigests.at(entry);
-    }
-
-    private <T> CompletableFuture<T> read(LinearizableReads by, Function<GroupState, T> reader) {
-        RaftServer.Division d = division;
-        if (diverges()) {
-            return CompletableFuture.failedFuture(differs());
-        } else if (d != null && !leading() && PeerRpcType.disk(d.getRaftServer()).stalled()) {
-            return CompletableFuture.failedFuture(
-                    new GroupUnavailableException(
-                            group, "is unavailable on this node: an fsync is overdue"));
-        }
-        return by.read(state -> unlessMarked(reader, state));
-    }
-
-    private <T> T unlessMarked(Function<GroupState, T> reader, GroupState state) {
-        if (diverges()) {
-            throw differs();
-        }
-        return reader.apply(state);
-    }
-
-    private GroupUnavailableException differs() {
-        return new GroupUnavailableException(
-                group,
-                "is unavailable on this node: its replica differs from a majority of the voters;"
-                        + " use another node, and replace this one");
+        return reads.exportDigest(entry);
     }
 
     /**
@@ -354,7 +348,7 @@ public final class GroupReplica implements GroupLog, AutoCloseable {
      * @throws GroupUnavailableException if this replica {@link #diverges}
      */
     public <T> T readStale(Function<GroupState, T> reader) {
-        return lastKnown(state -> unlessMarked(reader, state));
+        return lastKnown(state -> reads.unlessMarked(reader, state));
     }
 
     /**
@@ -462,6 +456,7 @@ public final class GroupReplica implements GroupLog, AutoCloseable {
 
     void bind(RaftServer.Division opened) {
         division = opened;
+        memoryDraws.start(opened);
         followIfOvertaken();
     }
 
@@ -484,13 +479,14 @@ public final class GroupReplica implements GroupLog, AutoCloseable {
     /** Called by the applying thread after each entry. */
     void applied(Batch batch, GroupState state) {
         stampIfReadable(state);
-        meters.applied(batch.commands().size());
+        meters.applied(batch.commands().size() + MemoryDraws.reportedBy(batch));
         reads.applied(batch, state);
-        if (state.currentTransfer() != null && ExportDigests.isRequestedBy(batch)) {
-            var unused = lastKnown(exportDigests::capture); // Taking a view needs the lock.
-        }
-        exportReads.applied(batch, state);
         changed();
+    }
+
+    /** Called by the applying thread after each entry that this node has proposed. */
+    void appliedOwn(Batch batch, List<Answer> answers) {
+        proposer.blocks().applied(batch.commands(), answers);
     }
 
     /** Wakes this task after each entry and change of the leader. A repeated call has no effect. */

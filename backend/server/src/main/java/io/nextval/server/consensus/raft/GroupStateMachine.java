@@ -2,11 +2,14 @@ package io.nextval.server.consensus.raft;
 
 import io.nextval.server.command.Batch;
 import io.nextval.server.command.BatchCodec;
+import io.nextval.server.command.Command;
 import io.nextval.server.command.value.CommandFormatException;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.consensus.election.Divergence;
 import io.nextval.server.consensus.peers.PeerRequests;
+import io.nextval.server.consensus.proposal.InternalProposal;
 import io.nextval.server.consensus.proposal.PendingBatch;
+import io.nextval.server.consensus.replication.ForwardedWrites;
 import io.nextval.server.consensus.replication.LoadHint;
 import io.nextval.server.consensus.replication.PeerRpcType;
 import io.nextval.server.consensus.replication.ReceivedConfiguration;
@@ -48,7 +51,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -65,7 +67,8 @@ import java.util.function.Function;
  * <p>Only the group's apply thread changes {@link #state}, or the installation of a snapshot while
  * that thread is paused. Other threads may call the thread-safe methods of {@link GroupState}.
  */
-final class GroupStateMachine extends BaseStateMachine implements LoadHint, Divergence {
+final class GroupStateMachine extends BaseStateMachine
+        implements LoadHint, Divergence, ForwardedWrites {
     private static final Logger LOG = LoggerFactory.getLogger(GroupStateMachine.class);
 
     /**
@@ -235,40 +238,51 @@ final class GroupStateMachine extends BaseStateMachine implements LoadHint, Dive
     }
 
     /**
-     * Accepts the entries of this node's proposer. From other nodes it accepts only the commands
-     * that {@link PeerRequests} lists, so the Raft port cannot bypass the checks on client
-     * requests.
+     * Accepts only the entries of this node's proposer. So no command can pass an open block, and
+     * the Raft port cannot bypass the checks on client requests.
      */
     @Override
     public TransactionContext startTransaction(RaftClientRequest request) throws IOException {
         PendingBatch batch = replica.pendingBatch(request);
-        ByteString content = request.getMessage().getContent();
-        ByteString entry = batch != null ? content : forwarded(content);
         TransactionContext context =
                 TransactionContext.newBuilder()
                         .setStateMachine(this)
                         .setClientRequest(request)
-                        .setLogData(entry == null ? content : entry)
+                        .setLogData(request.getMessage().getContent())
                         .setStateMachineContext(batch)
                         .build();
         if (batch != null) {
             batch.begun(context);
-        } else if (entry == null) {
+        } else {
             context.setException(
                     new IOException("only nodes of this cluster may write to its log"));
         }
         return context;
     }
 
-    /** The log entry for the request of another node; null to refuse it. */
-    private @Nullable ByteString forwarded(ByteString content) {
-        return !diverges() && PeerRequests.acceptable(content, replica::allSupport)
-                ? PeerRequests.entry(
-                        content,
-                        replica.leading()
-                                ? OptionalLong.of(replica.logTimeMillis())
-                                : OptionalLong.empty())
-                : null;
+    /** Called under the monitor that a change of the term needs, right before the append. */
+    @Override
+    public TransactionContext preAppendTransaction(TransactionContext transaction)
+            throws IOException {
+        if (transaction.getStateMachineContext() instanceof PendingBatch batch
+                && !batch.mayBeAppendedIn(replica.term())) {
+            throw new IOException("the entry returns blocks of an earlier term");
+        }
+        return transaction;
+    }
+
+    @Override
+    public @Nullable CompletableFuture<Message> propose(Message request) {
+        Command command =
+                replica.leading() && !diverges()
+                        ? PeerRequests.command(request, replica::allSupport)
+                        : null;
+        if (command == null) {
+            return null;
+        }
+        InternalProposal proposal = new InternalProposal(group, command);
+        replica.propose(proposal);
+        return proposal.answer().thenApply(answer -> PeerRequests.reply(command, answer));
     }
 
     @Override
@@ -295,14 +309,14 @@ final class GroupStateMachine extends BaseStateMachine implements LoadHint, Dive
         if (transaction.getStateMachineContext() instanceof PendingBatch pending) {
             replica.meters().handedOut(state.handedOut() - handedOutBefore);
             recordTimes(entry.getIndex(), pending.times(), from);
+            replica.appliedOwn(batch, answers);
             pending.applied(answers);
             List<SequenceInfo> nearEnds = state.nearEnds();
             if (!nearEnds.isEmpty()) {
                 exhaustionWarnings.tell(nearEnds);
             }
-            return CompletableFuture.completedFuture(Message.EMPTY);
         }
-        return CompletableFuture.completedFuture(PeerRequests.reply(batch, answers));
+        return CompletableFuture.completedFuture(Message.EMPTY);
     }
 
     private void recordTimes(long index, EntryTimes entry, long from) {

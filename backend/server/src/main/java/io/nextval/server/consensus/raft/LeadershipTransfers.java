@@ -11,12 +11,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Transfers the leadership of groups that this node leads. Thread-safe; blocks for seconds. */
 final class LeadershipTransfers {
     private static final Logger LOG = LoggerFactory.getLogger(LeadershipTransfers.class);
     private static final long TIMEOUT_MILLIS = 3_000;
+    private static final long RETURN_MILLIS = 1_000;
 
     private final ClientId clientId = ClientId.randomId();
     private final AtomicLong callIds = new AtomicLong();
@@ -28,9 +32,39 @@ final class LeadershipTransfers {
                         .filter(id -> PeerIds.node(id).equals(target))
                         .findFirst()
                         .orElse("");
-        if (peer.isEmpty() || !DiskCheck.passes(replica, RaftPeerId.valueOf(peer))) {
+        if (peer.isEmpty()) {
             return false;
         }
+        CompletableFuture<?> returned = replica.memoryDraws().suspend();
+        try {
+            if (!DiskCheck.passes(replica, RaftPeerId.valueOf(peer))) {
+                return false;
+            }
+            awaitReturns(returned);
+            return handOver(server, replica, target, peer);
+        } finally {
+            replica.memoryDraws().resume();
+        }
+    }
+
+    /** Makes the leaders of these groups return their blocks, because this node is stopping. */
+    static void returnBlocks(List<GroupReplica> replicas) {
+        awaitReturns(
+                CompletableFuture.allOf(
+                        replicas.stream()
+                                .map(replica -> replica.memoryDraws().stop())
+                                .toArray(CompletableFuture<?>[]::new)));
+    }
+
+    /** A leader that cannot commit in time has failed, and availability matters more than a gap. */
+    private static void awaitReturns(CompletableFuture<?> returned) {
+        var unused =
+                returned.handle((done, failure) -> true)
+                        .completeOnTimeout(false, RETURN_MILLIS, TimeUnit.MILLISECONDS)
+                        .join();
+    }
+
+    private boolean handOver(RaftServer server, GroupReplica replica, String target, String peer) {
         replica.transferringLeadership(true);
         try {
             RaftClientReply reply =

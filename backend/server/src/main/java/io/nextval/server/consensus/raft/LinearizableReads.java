@@ -3,14 +3,22 @@ package io.nextval.server.consensus.raft;
 import io.nextval.server.command.BarrierCommand;
 import io.nextval.server.command.Batch;
 import io.nextval.server.command.Command;
+import io.nextval.server.command.value.CommandFormatException;
+import io.nextval.server.command.value.Target;
 import io.nextval.server.config.ServerLimits;
 import io.nextval.server.consensus.proposal.GroupUnavailableException;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.value.Answer;
+import io.nextval.server.state.value.SequenceName;
 import io.nextval.server.threads.DaemonThreads;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -32,6 +40,9 @@ import java.util.function.Function;
  * number of reads therefore costs at most one entry per round trip. A barrier that was lost, or
  * skipped by a snapshot, is proposed again with the same number: every entry with that number is
  * later than the reads that wait for it.
+ *
+ * <p>A barrier names the sequences whose exact positions its reads need. The leader returns its
+ * blocks of those in the barrier's entry.
  */
 final class LinearizableReads {
     /** A read fails if its barrier is not applied within this time. */
@@ -48,7 +59,10 @@ final class LinearizableReads {
     private static final ThreadPoolExecutor THREADS = threads();
 
     /** A read, from its call until it is answered. */
-    private record Read<T>(Function<GroupState, T> reader, CompletableFuture<T> result) {
+    private record Read<T>(
+            @Nullable Collection<SequenceName> positions,
+            Function<GroupState, T> reader,
+            CompletableFuture<T> result) {
         void run(GroupState state) {
             try {
                 T value = reader.apply(state);
@@ -95,9 +109,13 @@ final class LinearizableReads {
         return threads;
     }
 
-    <T> CompletableFuture<T> read(Function<GroupState, T> reader) {
+    /**
+     * @param positions the sequences whose exact positions the reader needs; null for all
+     */
+    <T> CompletableFuture<T> read(
+            @Nullable Collection<SequenceName> positions, Function<GroupState, T> reader) {
         CompletableFuture<T> result = new CompletableFuture<>();
-        if (!add(new Read<>(reader, result))) {
+        if (!add(new Read<>(positions, reader, result))) {
             return CompletableFuture.failedFuture(
                     new GroupUnavailableException(group, "has too many reads waiting"));
         }
@@ -126,7 +144,7 @@ final class LinearizableReads {
     }
 
     private boolean add(Read<?> read) {
-        long first;
+        BarrierCommand first;
         synchronized (this) {
             if (queued.size() >= ServerLimits.READS_WAITING.value()) {
                 return false;
@@ -141,34 +159,53 @@ final class LinearizableReads {
         return true;
     }
 
-    /**
-     * Assigns all queued reads to a new barrier and returns its number. The caller holds the lock.
-     */
-    private long nextBarrier() {
+    /** Assigns all queued reads to a new barrier and returns it. The caller holds the lock. */
+    private BarrierCommand nextBarrier() {
         inFlight = queued;
         queued = new ArrayList<>();
         number++;
         awaited = number;
-        return number;
+        return new BarrierCommand(id, number, positionsOf(inFlight));
     }
 
-    private void send(long barrier) {
+    /** The sequences that these reads name; null for all, also if there are too many to name. */
+    private static @Nullable List<Target> positionsOf(List<Read<?>> reads) {
+        Set<Target> names = new LinkedHashSet<>();
+        for (Read<?> read : reads) {
+            Collection<SequenceName> positions = read.positions();
+            if (positions == null) {
+                return null;
+            }
+            for (SequenceName name : positions) {
+                try {
+                    names.add(new Target(name.schema(), name.name()));
+                } catch (CommandFormatException e) {
+                    // No sequence can have this name.
+                }
+            }
+        }
+        return BarrierCommand.bytes(names) > BarrierCommand.NAMES_BYTES_MAX
+                ? null
+                : List.copyOf(names);
+    }
+
+    private void send(BarrierCommand barrier) {
         var unused =
-                log.apply(new BarrierCommand(id, barrier))
+                log.apply(barrier)
                         .orTimeout(RESEND_MILLIS, TimeUnit.MILLISECONDS)
                         .whenComplete((answer, failure) -> checkLater(barrier, failure != null));
     }
 
-    private void checkLater(long barrier, boolean failed) {
+    private void checkLater(BarrierCommand barrier, boolean failed) {
         CompletableFuture.delayedExecutor(
                         failed ? RETRY_MILLIS : RESEND_MILLIS, TimeUnit.MILLISECONDS, THREADS)
                 .execute(() -> check(barrier));
     }
 
-    private void check(long barrier) {
-        long next = barrier;
+    private void check(BarrierCommand barrier) {
+        BarrierCommand next = barrier;
         synchronized (this) {
-            if (awaited != barrier) {
+            if (awaited != barrier.number()) {
                 return;
             }
             inFlight.removeIf(read -> read.result().isDone());
@@ -202,7 +239,7 @@ final class LinearizableReads {
 
     private void barrierApplied(long barrier, GroupState state) {
         List<Read<?>> ready;
-        long next = 0;
+        BarrierCommand next = null;
         synchronized (this) {
             if (awaited != barrier) {
                 return;
@@ -217,7 +254,7 @@ final class LinearizableReads {
         for (Read<?> read : ready) {
             read.run(state);
         }
-        if (next != 0) {
+        if (next != null) {
             send(next);
         }
     }

@@ -323,6 +323,11 @@ public final class RaftNode implements AutoCloseable {
         return transfers.transfer(server, replica, target);
     }
 
+    /** Ends the use of leader blocks before this node stops. Blocks for a second at most. */
+    public void returnBlocks() {
+        LeadershipTransfers.returnBlocks(replicas());
+    }
+
     /** How many entries of a group's log a {@link SnapshotRequest#PURGE} would release. */
     public long replacedEntries(GroupReplica replica) {
         GroupStateMachine machine = replica.machine();

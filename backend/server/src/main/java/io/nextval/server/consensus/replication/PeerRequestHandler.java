@@ -28,6 +28,7 @@ import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftClientRequest;
@@ -35,6 +36,7 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.exceptions.NotLeaderException;
 import org.apache.ratis.protocol.exceptions.RaftException;
 import org.apache.ratis.protocol.exceptions.StateMachineException;
+import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 import org.apache.ratis.thirdparty.com.google.protobuf.StringValue;
@@ -142,6 +144,11 @@ public final class PeerRequestHandler extends SimpleChannelInboundHandler<ByteBu
                 leaders.heard(request.getServerRequest(), context.channel());
                 answer(context, call, number, take(request));
             }
+            case TERM_CHECK -> {
+                RaftRpcRequestProto request = RaftRpcRequestProto.parseFrom(message);
+                requireOwn(request);
+                write(context, call, number, TermWitness.answer(ifOpen(request), request), null);
+            }
             case REQUEST_VOTE -> {
                 RequestVoteRequestProto request = RequestVoteRequestProto.parseFrom(message);
                 requireOwn(request.getServerRequest());
@@ -206,6 +213,12 @@ public final class PeerRequestHandler extends SimpleChannelInboundHandler<ByteBu
         }
     }
 
+    /** The replica that a request is for; null unless it has started. Never blocks. */
+    private @Nullable DivisionInfo ifOpen(RaftRpcRequestProto header) throws IOException {
+        RaftGroupId group = RaftGroupId.valueOf(header.getRaftGroupId().getId());
+        return entries.ready(group) ? server.getDivision(group).getInfo() : null;
+    }
+
     private String answerTo(String question) throws IOException {
         return question.startsWith(ReplayingLeaders.QUESTION)
                 ? ReplayingLeaders.answer(server, disk, question)
@@ -252,10 +265,25 @@ public final class PeerRequestHandler extends SimpleChannelInboundHandler<ByteBu
     private CompletableFuture<MessageLite> start(RaftClientRequestProto message)
             throws IOException {
         RaftClientRequest request = ClientProtoUtils.toRaftClientRequest(message);
-        return ((RaftClientAsynchronousProtocol) server.getDivision(request.getRaftGroupId()))
-                .submitClientRequestAsync(request)
-                .exceptionally(failure -> refusal(request, failure))
-                .thenApply(ClientProtoUtils::toRaftClientReplyProto);
+        RaftServer.Division member = server.getDivision(request.getRaftGroupId());
+        CompletableFuture<Message> proposed =
+                member.getStateMachine() instanceof ForwardedWrites leader
+                                && request.getMessage() != null
+                        ? leader.propose(request.getMessage())
+                        : null;
+        CompletableFuture<RaftClientReply> reply =
+                proposed == null
+                        ? ((RaftClientAsynchronousProtocol) member)
+                                .submitClientRequestAsync(request)
+                                .exceptionally(failure -> refusal(request, failure))
+                        : proposed.thenApply(
+                                answer ->
+                                        RaftClientReply.newBuilder()
+                                                .setRequest(request)
+                                                .setSuccess()
+                                                .setMessage(answer)
+                                                .build());
+        return reply.thenApply(ClientProtoUtils::toRaftClientReplyProto);
     }
 
     /** Ratis' client expects these two failures as replies. */

@@ -1,5 +1,6 @@
 package io.nextval.server.consensus.replication;
 
+import io.netty.channel.EventLoop;
 import io.nextval.server.consensus.disk.DiskWatch;
 import io.nextval.server.consensus.transport.PeerPort;
 import io.nextval.server.consensus.transport.WrongNode;
@@ -15,7 +16,6 @@ import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
-import java.util.concurrent.Executor;
 
 /**
  * The RPC type under which Ratis loads this transport. Its static methods give access to the
@@ -45,7 +45,7 @@ public final class PeerRpcType implements RpcType {
     }
 
     /** The event loop of all connections of a server of this type. */
-    public static Executor loop(RaftServer server) {
+    public static EventLoop loop(RaftServer server) {
         return ((PeerService) server.getServerRpc()).loop();
     }
 

@@ -5,6 +5,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelPipeline;
+import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
@@ -64,7 +65,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -76,13 +76,17 @@ import java.util.function.BooleanSupplier;
 /**
  * The server side of the transport: accepts connections from the node's peers, and keeps one
  * connection to each of them. One event loop serves all connections, because its tasks are short.
- * Work that may block runs on separate thread pools.
+ * Work that may block runs on separate thread pools. Only the {@link TermCheck}s of the client
+ * ports have further connections, on their own event loops.
  */
 final class PeerService implements RaftServerRpc {
     private static final Logger LOG = LoggerFactory.getLogger(PeerService.class);
 
     private static final int BLOCKING_THREADS = 4;
     private static final int BLOCKING_CALLS_MAX = 1_000;
+
+    /** A peer, and the event loop that talks to it. */
+    private record Route(RaftPeerId peer, EventLoop loop) {}
 
     private final RaftServer server;
     private final RpcType type;
@@ -103,7 +107,7 @@ final class PeerService implements RaftServerRpc {
             Executors.newCachedThreadPool(new DefaultThreadFactory("peer-term-change", true));
 
     private final Map<RaftPeerId, RaftPeer> peers = new ConcurrentHashMap<>();
-    private final Map<RaftPeerId, PeerConnection> connections = new ConcurrentHashMap<>();
+    private final Map<Route, PeerConnection> connections = new ConcurrentHashMap<>();
     private final FailoverCandidateSelector failover;
     private final LeaderExitDetector leaders;
     private final LeaderSilenceDetector silent;
@@ -286,15 +290,25 @@ final class PeerService implements RaftServerRpc {
     /** Sets a peer's current address, and reconnects if it has changed. */
     void find(RaftPeer peer) {
         RaftPeer before = peers.put(peer.getId(), peer);
-        PeerConnection open = connections.get(peer.getId());
-        if (open != null && (before == null || !peer.getAddress().equals(before.getAddress()))) {
-            open.moveTo(PeerAddress.of(peer.getAddress()));
+        if (before == null || !peer.getAddress().equals(before.getAddress())) {
+            connections.forEach(
+                    (route, open) -> {
+                        if (route.peer().equals(peer.getId()) && !route.loop().isShuttingDown()) {
+                            open.moveTo(PeerAddress.of(peer.getAddress()));
+                        }
+                    });
         }
     }
 
     /** The connection to a peer, which need not be open. */
     PeerConnection connection(RaftPeer peer) {
-        return connections.computeIfAbsent(peer.getId(), id -> connect(peer));
+        return connection(peer, loops.next());
+    }
+
+    /** A connection to a peer that this event loop uses without a change of threads. */
+    PeerConnection connection(RaftPeer peer, EventLoop loop) {
+        return connections.computeIfAbsent(
+                new Route(peer.getId(), loop), route -> connect(peer, loop));
     }
 
     /** Whether the group's most recent leader is still connected. Thread-safe. */
@@ -318,6 +332,7 @@ final class PeerService implements RaftServerRpc {
     /** The peers at whose address another node has answered recently. Thread-safe. */
     List<WrongNode> wrongNodes() {
         return connections.values().stream()
+                .filter(connection -> connection.loop().equals(loops.next()))
                 .map(PeerConnection::wrongNode)
                 .filter(Objects::nonNull)
                 .toList();
@@ -348,21 +363,18 @@ final class PeerService implements RaftServerRpc {
     }
 
     /** The event loop of all connections. */
-    Executor loop() {
-        return loops;
+    EventLoop loop() {
+        return loops.next();
     }
 
     long timeoutMillis() {
         return timeoutMillis;
     }
 
-    private PeerConnection connect(RaftPeer peer) {
+    private PeerConnection connect(RaftPeer peer, EventLoop loop) {
         RaftPeer known = peers.getOrDefault(peer.getId(), peer);
         return new PeerConnection(
-                peer.getId().toString(),
-                PeerAddress.of(known.getAddress()),
-                tls,
-                loops.next().next());
+                peer.getId().toString(), PeerAddress.of(known.getAddress()), tls, loop);
     }
 
     @Override
@@ -470,7 +482,10 @@ final class PeerService implements RaftServerRpc {
             // A loop that is shutting down logs a stack trace for each connection that it accepts.
             boolean unused = listening.close().awaitUninterruptibly(1, TimeUnit.SECONDS);
         }
-        connections.values().forEach(PeerConnection::close);
+        // A port that has ended its event loops has closed their connections.
+        connections.values().stream()
+                .filter(connection -> !connection.loop().isShuttingDown())
+                .forEach(PeerConnection::close);
         disk.close();
         blocking.shutdown();
         writing.shutdown();

@@ -11,7 +11,10 @@ public enum PeerCall {
     CLIENT_REQUEST(5),
     GROUP_LIST(6),
     PEER_LIST(7),
-    QUESTION(8);
+    QUESTION(8),
+
+    /** Sent only once all nodes have the cluster version for leader blocks. */
+    TERM_CHECK(9);
 
     /** The bit that a reply adds to the number of its request type. */
     public static final int REPLY = 0x80;

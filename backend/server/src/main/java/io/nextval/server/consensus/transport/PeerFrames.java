@@ -20,7 +20,8 @@ import java.nio.charset.StandardCharsets;
  * </pre>
  *
  * The message is Ratis' protobuf for the call; for {@link PeerCall#PEER_LIST} it is protobuf's own
- * Empty and StringValue with a {@link PeerList}; for {@link PeerCall#ERROR} it is UTF-8. Numbers
+ * Empty and StringValue with a {@link PeerList}; for {@link PeerCall#TERM_CHECK} it is the header
+ * of a request, and the reply to a vote request; for {@link PeerCall#ERROR} it is UTF-8. Numbers
  * are big-endian.
  */
 public final class PeerFrames {

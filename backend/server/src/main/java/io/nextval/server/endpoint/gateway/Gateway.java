@@ -57,6 +57,7 @@ public final class Gateway implements AutoCloseable {
     private final Endpoint own;
     private final TlsSettings tls;
     private final UserQuota users = new UserQuota();
+    private volatile LocalBlocks blocks = (draw, user) -> draw.start();
     private volatile IntSupplier nodes = () -> 1;
     private volatile LongPredicate superusers = id -> false;
     private final ThreadPoolExecutor threads =
@@ -87,6 +88,16 @@ public final class Gateway implements AutoCloseable {
     public void join(IntSupplier nodes, LongPredicate superusers) {
         this.nodes = nodes;
         this.superusers = superusers;
+    }
+
+    /** Lets draws use the blocks of the groups that this node leads. */
+    public void use(LocalBlocks local) {
+        blocks = local;
+    }
+
+    /** Starts a {@linkplain #draw prepared draw} for the user whose client has its program. */
+    public void start(PendingDraw draw, SessionUser user) {
+        blocks.draw(draw, user);
     }
 
     /**

@@ -48,7 +48,7 @@ public final class HttpPort implements AutoCloseable {
     /** The time that running API calls have to finish when the node stops. */
     private static final long CALLS_MILLIS = 2_000;
 
-    private final EventLoopGroup loop = EventLoops.of("http", 1);
+    private final EventLoopGroup loop = EventLoops.ofPort("http", 1);
     private final HttpConnections connections;
     private final Map<String, HttpHandler> healthChecks = new ConcurrentHashMap<>();
     private final Map<String, HttpHandler> pages = new ConcurrentHashMap<>();

@@ -61,7 +61,7 @@ public class ListeningPort implements AutoCloseable {
             Kind kind,
             Admission admission,
             BiConsumer<ChannelPipeline, Admission.Place> handlers) {
-        loops = EventLoops.of(kind.threads(), kind.eventLoops());
+        loops = EventLoops.ofPort(kind.threads(), kind.eventLoops());
         ServerBootstrap bootstrap =
                 new ServerBootstrap()
                         .group(loops)

@@ -14,6 +14,7 @@ import io.nextval.server.endpoint.postgres.protocol.BackendWriter;
 import io.nextval.server.endpoint.postgres.protocol.FrontendMessage;
 import io.nextval.server.endpoint.postgres.protocol.MalformedException;
 import io.nextval.server.endpoint.postgres.protocol.ProtocolErrors;
+import io.nextval.server.security.auth.SessionUser;
 import io.nextval.sql.error.SqlState;
 import io.nextval.wire.Notice;
 import io.nextval.wire.Result;
@@ -66,6 +67,7 @@ final class Conversation {
     private final Gateway gateway;
     private final NextvalConnection connection;
     private final Session session;
+    private final SessionUser user;
     private final Output output;
     private final StatementRun run;
     private final ReportedParameters reportedParameters;
@@ -130,6 +132,7 @@ final class Conversation {
         this.gateway = gateway;
         this.connection = connection;
         this.session = connection.session();
+        this.user = client.sessionUser();
         this.output = output;
         this.run = new StatementRun(connection, output, client, memory, standby);
         this.memory = memory;
@@ -362,7 +365,7 @@ final class Conversation {
                 gateway.draw(program, count, StartupHandshake.STATEMENT_MILLIS, listener);
         busy = true;
         pending = count > 1 ? () -> cancelShared(draw) : draw::cancel;
-        draw.start();
+        gateway.start(draw, user);
     }
 
     /**

@@ -10,6 +10,7 @@ import io.nextval.wire.Failure;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -40,7 +41,7 @@ public final class NearestNames {
         if (!failure.hint().isEmpty() || !looking.tryAcquire()) {
             return CompletableFuture.completedFuture(failure);
         }
-        return reads.all(state -> nearest(state, schema, name))
+        return reads.all(Set.of(), state -> nearest(state, schema, name))
                 .orTimeout(LOOK_MILLIS_MAX, TimeUnit.MILLISECONDS)
                 .handle(
                         (looks, problem) -> {

@@ -47,7 +47,8 @@ final class IdentifyStatement {
             return new Outcome.Answered(NOT_READY);
         }
         return new Outcome.Later(
-                reads.named(new SequenceName(request.schema(), name), IdentifyStatement::row)
+                reads.withoutPosition(
+                                new SequenceName(request.schema(), name), IdentifyStatement::row)
                         .thenApply(row -> new Outcome.Answered(row.orElse(NOT_READY))));
     }
 

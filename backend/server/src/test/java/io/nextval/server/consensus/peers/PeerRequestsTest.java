@@ -8,6 +8,7 @@ import io.nextval.server.command.Command;
 import io.nextval.server.command.ForgetNodeCommand;
 import io.nextval.server.command.RecordNodeCommand;
 import io.nextval.server.command.RemoveNodeCommand;
+import io.nextval.server.command.ReturnBlockCommand;
 import io.nextval.server.command.SetReplicasCommand;
 import io.nextval.server.command.StartNodeCommand;
 import io.nextval.server.command.value.NodeRecord;
@@ -15,7 +16,7 @@ import io.nextval.server.state.GroupState;
 import io.nextval.server.state.value.Answer;
 import io.nextval.wire.Ticket;
 
-import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.protocol.Message;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -47,7 +48,8 @@ class PeerRequestsTest {
         assertThat(acceptable(new ForgetNodeCommand("n3", DIRECTORY), true)).isFalse();
         assertThat(acceptable(new RemoveNodeCommand(new Ticket(1, 1, 1), "n3"), true)).isFalse();
         assertThat(acceptable(new SetReplicasCommand(new Ticket(1, 1, 1), 5), true)).isFalse();
-        assertThat(PeerRequests.acceptable(ByteString.copyFromUtf8("?"), kind -> true)).isFalse();
+        assertThat(acceptable(new ReturnBlockCommand(4096, 0, 33, 32), true)).isFalse();
+        assertThat(PeerRequests.command(Message.valueOf("?"), kind -> true)).isNull();
     }
 
     @Test
@@ -70,11 +72,11 @@ class PeerRequestsTest {
     }
 
     private static boolean acceptable(Command command, boolean allSupport) {
-        ByteString content = PeerRequests.submit(command).getContent();
-        return PeerRequests.acceptable(content, kind -> allSupport);
+        return command.equals(
+                PeerRequests.command(PeerRequests.submit(command), kind -> allSupport));
     }
 
     private static String refusal(Batch batch, List<Answer> answers) {
-        return PeerRequests.refusal(PeerRequests.reply(batch, answers));
+        return PeerRequests.refusal(PeerRequests.reply(batch.commands().get(0), answers.get(0)));
     }
 }

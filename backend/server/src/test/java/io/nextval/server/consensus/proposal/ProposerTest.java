@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.nextval.server.command.BatchCodec;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.RegisterClientCommand;
+import io.nextval.server.state.GroupState;
 import io.nextval.server.state.value.Answer;
 
 import org.junit.jupiter.api.AfterEach;
@@ -67,7 +68,8 @@ class ProposerTest {
                             log.add(
                                     new Entry(
                                             BatchCodec.decode(ByteBuffer.wrap(bytes)).commands(),
-                                            batch)));
+                                            batch)),
+                    new AppliedState(GroupState.empty(1)));
 
     @AfterEach
     void close() {

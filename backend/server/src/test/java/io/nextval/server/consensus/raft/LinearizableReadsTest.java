@@ -34,7 +34,7 @@ final class LinearizableReadsTest {
     }
 
     private CompletableFuture<Integer> read() {
-        return reads.read(GroupState::group);
+        return reads.read(null, GroupState::group);
     }
 
     /** Applies the entry that was proposed last. */

@@ -81,6 +81,9 @@ public final class SequenceTable {
     /** The number of sequences with SUMMARIZE AFTER. */
     private volatile int summarizing;
 
+    /** The number of sequences with leader blocks. */
+    private volatile int withLeaderBlocks;
+
     /** The hour of log time for {@link RecentDraws}; -1 until all replicas support them. */
     private int hour = -1;
 
@@ -175,6 +178,14 @@ public final class SequenceTable {
         if (sequence.definition().summarizeAfterSeconds() != 0) {
             summarizing += sign;
         }
+        if (sequence.definition().leaderBlocks()) {
+            withLeaderBlocks += sign;
+        }
+    }
+
+    /** Whether the leader may take blocks of any sequence. Thread-safe. */
+    public boolean hasLeaderBlocks() {
+        return withLeaderBlocks > 0;
     }
 
     /** Whether a sequence has the option SUMMARIZE AFTER. Thread-safe. */
@@ -311,6 +322,11 @@ public final class SequenceTable {
     public boolean serves(int slot) {
         callsBySlot[slot]++;
         return owned.get(slot);
+    }
+
+    /** Counts draws that the leader has served from its blocks. */
+    public void served(int slot, int calls) {
+        callsBySlot[slot] += calls;
     }
 
     /** How many draws and settles this object has had for a slot; wraps around. Thread-safe. */

@@ -10,6 +10,7 @@ import io.nextval.server.endpoint.gateway.Gateway;
 import io.nextval.server.endpoint.gateway.GatewayUser;
 import io.nextval.server.endpoint.http.AuthorizedRequest;
 import io.nextval.server.endpoint.http.HttpReply;
+import io.nextval.server.security.auth.SessionUser;
 import io.nextval.wire.Notice;
 import io.nextval.wire.program.NameArgument;
 
@@ -56,15 +57,15 @@ final class CallOperation {
             return null;
         }
         Reply reply = new Reply(lease, call, program, new CompletableFuture<>());
-        start(gateway, reply);
+        start(gateway, reply, request.user());
         return reply.future();
     }
 
-    private static void start(Gateway gateway, Reply reply) {
+    private static void start(Gateway gateway, Reply reply, SessionUser user) {
         PreparedProgram program = reply.program();
         long millis = ServerLimits.HTTP_CALL_MILLIS.value();
         if (program.shape() == PreparedProgram.Shape.ONE_VALUE) {
-            gateway.draw(program, 1, millis, reply).start();
+            gateway.start(gateway.draw(program, 1, millis, reply), user);
             return;
         }
         Long count = reply.call().count();

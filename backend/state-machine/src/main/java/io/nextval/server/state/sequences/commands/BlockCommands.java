@@ -7,6 +7,7 @@ import io.nextval.server.state.sequences.Sequence;
 import io.nextval.server.state.sequences.SequenceTable;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.value.Answers;
+import io.nextval.server.state.value.Slots;
 
 /** The commands by which a leader takes and returns its blocks. The applying thread only. */
 public final class BlockCommands {
@@ -14,6 +15,7 @@ public final class BlockCommands {
 
     /** Answers with the values of the block, or with DONE if the sequence gives none now. */
     public static Answer take(SequenceTable table, TakeBlockCommand command, long nowMillis) {
+        table.served(Slots.ofId(command.sequenceId()), command.calls());
         Sequence sequence = table.find(command.sequenceId());
         if (sequence == null
                 || table.unavailable(sequence.name()) != null
