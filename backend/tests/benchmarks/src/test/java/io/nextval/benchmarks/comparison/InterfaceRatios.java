@@ -58,7 +58,11 @@ record InterfaceRatios(Features features, Postgres postgres) {
                 name,
                 () -> {
                     String sequence = features.inputs.name();
-                    Pgbench ours = Pgbench.on(features.cluster().postgresUrlOfLeader(), sequence, Kind.STRICT);
+                    Pgbench ours =
+                            Pgbench.on(
+                                    features.cluster().postgresUrlOfLeader(),
+                                    sequence,
+                                    Kind.STRICT);
                     Pgbench theirs = Pgbench.on(postgres.url(), sequence, Kind.STRICT);
                     int rounds = features.effort.rounds();
                     compare(
@@ -77,7 +81,8 @@ record InterfaceRatios(Features features, Postgres postgres) {
                 () -> {
                     String leader = features.cluster().postgresUrlOfLeader();
                     try (Target ours = Pipelines.target(leader, "piped", Kind.STRICT);
-                            Target theirs = Pipelines.target(postgres.url(), "piped", Kind.STRICT)) {
+                            Target theirs =
+                                    Pipelines.target(postgres.url(), "piped", Kind.STRICT)) {
                         compare(
                                 name,
                                 new Case(ours, 1, 1),

@@ -86,7 +86,11 @@ record OrderedNeighbours(Ordered section, Postgres postgres) {
         List<Load> loads = new ArrayList<>();
         for (int size : sizes(readers)) {
             loads.add(
-                    new Load("", section.draws(Kind.ORDERED, Port.JDBC, size), Ordered.CALLERS, size));
+                    new Load(
+                            "",
+                            section.draws(Kind.ORDERED, Port.JDBC, size),
+                            Ordered.CALLERS,
+                            size));
         }
         // The measured part of a turn covers the slowest poll, which comes every two seconds.
         List<List<Case>> cases = inTurns(loads, neighbours, section.effort.turn().multipliedBy(3));

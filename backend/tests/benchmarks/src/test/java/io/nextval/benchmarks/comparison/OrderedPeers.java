@@ -104,7 +104,8 @@ record OrderedPeers(Ordered section, Postgres postgres, Target sequences, Target
         Sql.execute(cluster, "CREATE SEQUENCE strict_seq");
         try (Shop own = new Shop("own", postgres.createDatabase("own"), "", Applications.Own::new);
                 Shop strict =
-                        new Shop("strict", postgres.createDatabase("strict"), cluster, Strict::new);
+                        new Shop(
+                                "strict", postgres.createDatabase("strict"), cluster, Strict::new);
                 Shop annotated =
                         new Shop(
                                 "annotated",
@@ -144,7 +145,8 @@ record OrderedPeers(Ordered section, Postgres postgres, Target sequences, Target
             for (Kind kind : section.kinds) {
                 opened.add(targets.of(kind));
             }
-            List<Case> ours = opened.stream().map(each -> new Case(each, callers, counters)).toList();
+            List<Case> ours =
+                    opened.stream().map(each -> new Case(each, callers, counters)).toList();
             compare(ours, peers, warmUpSeconds, numbersPerCall);
         } finally {
             for (Target target : opened) {
