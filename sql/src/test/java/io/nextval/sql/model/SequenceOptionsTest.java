@@ -6,12 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import io.nextval.sql.Parser;
 import io.nextval.sql.error.SqlException;
 import io.nextval.sql.statement.CreateSequence;
-import io.nextval.sql.statement.Statement;
+import io.nextval.sql.statement.StatementText;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(60)
 class SequenceOptionsTest {
@@ -114,8 +115,55 @@ class SequenceOptionsTest {
                 .satisfies(e -> assertThat(e.sqlState()).isEqualTo("22023"));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "'', false, strict",
+        "ORDER, false, strict",
+        "NOORDER, false, strict",
+        "CACHE 1 ORDER, false, strict",
+        "CACHE 2, false, cached",
+        "CACHE 2 NOORDER, false, cached",
+        "CACHE 2 ORDER, true, ordered",
+        "ORDER CACHE 1000, true, ordered",
+        "CACHE 1000 ORDER WITH ACCOUNTS, true, strict",
+    })
+    void onlyCacheWithOrderAsksForLeaderBlocks(String options, boolean asks, String kind)
+            throws SqlException {
+        CreateSequence create = (CreateSequence) Parser.parse("CREATE SEQUENCE s " + options);
+
+        assertThat(create.options().leaderBlocks()).isEqualTo(asks);
+        assertThat(create.options().resolve().strictness()).hasToString(kind);
+        assertThat(Parser.parse(StatementText.of(create))).isEqualTo(create);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "CACHE 50", "CACHE 50 ORDER", "CACHE 50 ORDER CYCLE INCREMENT -2"})
+    void theTextOfADefinitionCreatesTheSameOne(String options) throws SqlException {
+        SequenceDefinition definition = resolve(options);
+
+        assertThat(parse(text(definition)).resolve()).isEqualTo(definition);
+    }
+
+    @Test
+    void theTextOfAStrictSequenceWithCacheCreatesAStrictOne() throws SqlException {
+        SequenceDefinition ordered = resolve("CACHE 50 ORDER");
+        String stored = text(ordered.withLeaderBlocks(false));
+
+        assertThat(text(ordered)).endsWith(" CACHE 50 ORDER");
+        assertThat(stored).endsWith(" NO CACHE ORDER");
+        assertThat(parse(stored).resolve().strictness()).isEqualTo(Strictness.STRICT);
+    }
+
+    private static String text(SequenceDefinition definition) {
+        QualifiedName name = new QualifiedName(null, "s");
+        return StatementText.of(new CreateSequence(name, false, SequenceOptions.of(definition)));
+    }
+
+    private static SequenceOptions parse(String create) throws SqlException {
+        return ((CreateSequence) Parser.parse(create)).options();
+    }
+
     private static SequenceDefinition resolve(String options) throws SqlException {
-        Statement statement = Parser.parse("CREATE SEQUENCE s " + options);
-        return ((CreateSequence) statement).options().resolve();
+        return parse("CREATE SEQUENCE s " + options).resolve();
     }
 }

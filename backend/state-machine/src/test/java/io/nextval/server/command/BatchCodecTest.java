@@ -63,6 +63,11 @@ class BatchCodecTest {
     }
 
     @Test
+    void matchesTheGoldenFileOfLeaderBlocks() throws IOException {
+        assertKept("entries-1-leader-blocks.txt", SampleCommands.leaderBlocks());
+    }
+
+    @Test
     void refusesACommandThatForDatabaseDoesNotAllow() {
         assertThatThrownBy(() -> decode(HEX.parseHex("0100010f080161" + "02050101020101")))
                 .isInstanceOf(CommandFormatException.class)

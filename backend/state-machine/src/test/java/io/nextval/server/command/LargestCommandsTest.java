@@ -83,6 +83,7 @@ class LargestCommandsTest {
         definitions();
         numbers();
         summaries();
+        leaderBlocks();
         tasks();
         cluster();
         for (Command sample : SampleCommands.all()) {
@@ -238,6 +239,19 @@ class LargestCommandsTest {
                         .max(Comparator.comparing(String::length))
                         .orElseThrow();
         apply(group, new AddKeysCommand(ticket(), "public", "keys", longest));
+    }
+
+    private void leaderBlocks() {
+        SequenceDefinition ordered =
+                TestDefinitions.of(
+                        DataType.BIGINT, 1, 1, 1, Long.MAX_VALUE, false, Long.MAX_VALUE, true);
+        apply(group, Requests.createSequence(ticket(), "ordered", ordered));
+        long id =
+                ((Answer.Granted) apply(group, Requests.next(ticket(), "ordered", 1))).sequenceId();
+        assertThat(apply(group, new TakeBlockCommand(id, Long.MAX_VALUE)))
+                .isInstanceOf(Answer.Granted.class);
+        apply(group, new BarrierCommand(1, 1));
+        apply(group, largest(n -> new BarrierCommand(1, 1, list(n, i -> new Target("", "s")))));
     }
 
     private void summaries() {

@@ -74,7 +74,7 @@ final class SampleCommands {
         all.add(new CheckSequencesCommand());
         all.add(new SetClusterVersionCommand(ClusterVersion.V0_3));
         all.add(new SetClusterVersionCommand(ClusterVersion.V0_4));
-        all.add(new SetClusterVersionCommand(ClusterVersion.CURRENT));
+        all.add(new SetClusterVersionCommand(ClusterVersion.V0_5));
         all.add(
                 new SummarizeCommand(
                         4_096,
@@ -169,7 +169,21 @@ final class SampleCommands {
                         false,
                         null));
         all.addAll(transfers());
+        all.addAll(leaderBlocks());
         return all;
+    }
+
+    /** The commands for the blocks of ordered sequences. */
+    static List<Command> leaderBlocks() {
+        return List.of(
+                new SetClusterVersionCommand(ClusterVersion.V0_10),
+                new TakeBlockCommand(8193, 32),
+                new TakeBlockCommand(Long.MAX_VALUE, Long.MIN_VALUE),
+                new ReturnBlockCommand(8193, 2, 33, 30),
+                new ReturnBlockCommand(Long.MAX_VALUE, -1, Long.MIN_VALUE, Long.MAX_VALUE),
+                new BarrierCommand(-1, 5, List.of()),
+                new BarrierCommand(
+                        7, 6, List.of(new Target("public", "a"), new Target("ü", "数列"))));
     }
 
     /** The commands for added groups, slot moves and renames. */

@@ -122,6 +122,8 @@ public final class GoldenHistory {
         return command.toString()
                 .replace("AsUserCommand[", "As[")
                 .replace("Command[", "[")
+                .replace(", leaderBlocks=false", "")
+                .replace(", positions=null", "")
                 .replace(", summarizeAfterSeconds=0", "")
                 .replace(", summarizeAfterSeconds=null", "")
                 .replace(", isProtected=false", "")

@@ -110,17 +110,17 @@ public class SnapshotTest {
         assertRefused(other, "snapshot: no \"NXVS\" at byte 4");
 
         byte[] newer = snapshot.clone();
-        newer[4] = 14;
+        newer[4] = 15;
         assertRefused(
                 newer,
-                "snapshot: its format version 14 is newer than what this node reads (5 to 13), so a"
+                "snapshot: its format version 15 is newer than what this node reads (5 to 14), so a"
                         + " newer version of Nextval wrote it: use that version");
 
         byte[] older = snapshot.clone();
         older[4] = 4;
         assertRefused(
                 older,
-                "snapshot: its format version 4 is older than what this node reads (5 to 13), so a"
+                "snapshot: its format version 4 is older than what this node reads (5 to 14), so a"
                         + " build before the first release wrote it: use that build with this data directory, or create its sequences in a new cluster, each with START"
                         + " beyond its last value");
 

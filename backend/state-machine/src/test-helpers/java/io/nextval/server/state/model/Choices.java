@@ -2,6 +2,7 @@ package io.nextval.server.state.model;
 
 import io.nextval.rules.Per;
 import io.nextval.server.command.value.CounterChoice;
+import io.nextval.server.state.TestDefinitions;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.sql.model.DataType;
 import io.nextval.sql.model.Days;
@@ -122,6 +123,24 @@ final class Choices {
                 false,
                 0,
                 false);
+    }
+
+    /** A definition with CACHE and ORDER, which usually has enough values for a block. */
+    SequenceDefinition orderedDefinition() {
+        long increment = oneIn(8) ? (oneIn(2) ? 300_000 : -300_000) : increment(oneIn(3));
+        boolean wide = oneIn(2);
+        long min = wide ? Long.MIN_VALUE : 1;
+        long max = wide ? Long.MAX_VALUE : 30_000;
+        long start = increment > 0 ? min : max;
+        if (oneIn(3)) {
+            start = increment > 0 ? max - 3_000 : min + 3_000;
+        }
+        return TestDefinitions.of(
+                DataType.BIGINT, start, increment, min, max, oneIn(3), cache(), true);
+    }
+
+    long cache() {
+        return of(List.of(2L, 20L, Long.MAX_VALUE));
     }
 
     boolean usesLaterFeatures() {

@@ -32,6 +32,8 @@ import io.nextval.sql.model.SequenceOptions;
 import io.nextval.sql.statement.AdvanceCounters;
 import io.nextval.wire.Ticket;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -65,6 +67,7 @@ public final class History {
     private final Model model = new Model(cluster);
     private final SequenceCalls sequenceCalls;
     private final ClusterCalls clusterCalls;
+    private final BlockModel blocks;
     private final List<String> names = new ArrayList<>();
     private final List<Supplier<String>> steps = new ArrayList<>();
     private int renames;
@@ -80,6 +83,7 @@ public final class History {
                 new SequenceCalls(
                         random, choose, cluster, model, kind != Kind.RELEASED, summarizes());
         clusterCalls = new ClusterCalls(random, choose, cluster);
+        blocks = new BlockModel(random, cluster, model, step -> steps.add(step::toString));
         IntStream.range(0, sequences).forEach(i -> names.add("s" + i + "_" + random.nextInt(100)));
         if (kind != Kind.RELEASED) {
             cluster.check(summarizes() ? ClusterVersion.CURRENT : ClusterVersion.V0_4);
@@ -186,6 +190,8 @@ public final class History {
         SequenceInfo info = cluster.info(name);
         if (event < 4 && summarizes() && info != null && info.definition().accounts()) {
             summarize(name, info.definition());
+        } else if (event >= 78 && event < 86 && kind == Kind.ALL) {
+            block(name, info);
         } else if (event < 86) {
             call(name);
         } else if (event < 89) {
@@ -270,6 +276,28 @@ public final class History {
         }
     }
 
+    /** Creates an ordered sequence, or often makes this one ordered, and asks for a block. */
+    private void block(String name, @Nullable SequenceInfo info) {
+        if (info == null) {
+            call(name, ticket -> Requests.createSequence(ticket, name, choose.orderedDefinition()));
+        } else if (!info.definition().leaderBlocks() && choose.oneIn(2)) {
+            SequenceOptions options =
+                    SequenceOptions.builder().cache(choose.cache()).ordered(true).build();
+            call(
+                    name,
+                    ticket ->
+                            new AlterSequenceCommand(
+                                    ticket, "public", name, false, options, false, null));
+        }
+        SequenceInfo now = cluster.info(name);
+        if (now != null) {
+            if (now.definition().leaderBlocks() && !choose.oneIn(4)) {
+                call(name, ticket -> Requests.next(ticket, name, 1));
+            }
+            blocks.takeAndReturn(name);
+        }
+    }
+
     private void keepDetail(String name, long keySeconds, long accountSeconds) {
         SequenceOptions options =
                 SequenceOptions.builder()
@@ -294,12 +322,17 @@ public final class History {
                 before != null
                         && (before.sequenceUsage().accounts() > 0
                                 || before.sequenceUsage().forgotten() != null);
+        boolean hadVersion = BlockModel.hasVersion(cluster, name);
         Command command = generator.apply(cluster.ticket(group));
         steps.add(command::toString);
         Answer answer = cluster.submit(group, command);
         steps.add(() -> "    " + answer);
         if (kind != Kind.RELEASED) {
             model.answered(name, command, answer, hadAccounts);
+            SequenceInfo after = cluster.info(name);
+            if (before != null && after != null) {
+                BlockModel.checkKind(before.definition(), command, after.definition(), hadVersion);
+            }
         }
         if (command instanceof Command.Ticketed && choose.oneIn(15)) {
             restart(group);
@@ -325,7 +358,10 @@ public final class History {
     /** Drops or creates the sequence through the catalog, as a statement about several does. */
     private void task(String name) {
         Target target = new Target("public", name);
-        SequenceDefinition definition = choose.definition(false);
+        SequenceDefinition definition =
+                kind == Kind.ALL && choose.oneIn(4)
+                        ? choose.orderedDefinition()
+                        : choose.definition(false);
         boolean drops = cluster.info(name) != null;
         Task task =
                 drops

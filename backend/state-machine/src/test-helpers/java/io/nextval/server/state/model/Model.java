@@ -67,7 +67,7 @@ public final class Model {
 
     private final ModelCluster cluster;
     private final StateComparison state;
-    private final Map<String, ModelSequence> sequences = new TreeMap<>();
+    final Map<String, ModelSequence> sequences = new TreeMap<>();
     private @Nullable ExpectedKey expectedKey;
     private List<Account> replaced = List.of();
     private final List<ExpectedKey> expectedDocuments = new ArrayList<>();
@@ -159,8 +159,8 @@ public final class Model {
         expectedDocuments.add(new ExpectedKey(counter, text, number));
     }
 
-    void created(String name, SequenceDefinition definition) {
-        sequences.putIfAbsent(name, new ModelSequence(definition));
+    void created(String name, SequenceDefinition asked) {
+        sequences.putIfAbsent(name, new ModelSequence(BlockModel.asCreated(cluster, name, asked)));
     }
 
     void dropped(String name) {
