@@ -10,6 +10,7 @@ import io.nextval.server.cli.local.ClusterDirectory;
 import io.nextval.server.cli.local.LocalCluster;
 import io.nextval.server.cli.terminal.Streams;
 import io.nextval.server.config.StartupException;
+import io.nextval.sql.model.Strictness;
 
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +48,8 @@ import java.util.function.Supplier;
         })
 final class BenchCommand implements Callable<Integer> {
     private static final int THREADS_MAX = 10_000;
+    private static final long VERSION_MILLIS_MAX = 60_000;
+    private static final long PROBE_PAUSE_MILLIS = 200;
 
     private final Streams streams;
 
@@ -107,6 +110,13 @@ final class BenchCommand implements Callable<Integer> {
                     "Also measure number_for with a new key for each call, in alternation."
                             + " The keys stay in memory until the measurement ends.")
     private boolean keys;
+
+    @Option(
+            names = "--kinds",
+            description =
+                    "Measure strict, ordered (CACHE 1000 ORDER) and cached (CACHE 1000) sequences,"
+                            + " in alternation. Cached sequences normally have gaps.")
+    private boolean kinds;
 
     @Option(
             names = "--nodes",
@@ -176,9 +186,29 @@ final class BenchCommand implements Callable<Integer> {
         String query = rows == 1 ? Database.ONE_ROW : Database.ROWS;
         List<Database> databases = new ArrayList<>();
         Database.Connections connections = () -> DriverManager.getConnection(target);
-        databases.add(new Database("nextval", connections, query, usage));
+        String name = kinds ? Strictness.STRICT.toString() : "nextval";
+        databases.add(new Database(name, connections, query, usage, Strictness.STRICT));
+        if (kinds) {
+            Database ordered =
+                    new Database("ordered", connections, query, usage, Strictness.ORDERED);
+            if (awaitKind(ordered)) {
+                databases.add(ordered);
+            } else {
+                streams.err()
+                        .println(
+                                "This cluster cannot create ordered sequences yet, so the table"
+                                        + " omits them. Upgrade all nodes to 0.10.0 or later.");
+            }
+            databases.add(new Database("cached", connections, query, usage, Strictness.CACHED));
+        }
         if (keys) {
-            databases.add(new Database("number_for", connections, Database.WITH_KEY, usage));
+            databases.add(
+                    new Database(
+                            "number_for",
+                            connections,
+                            Database.WITH_KEY,
+                            usage,
+                            Strictness.STRICT));
         }
         if (compare != null) {
             databases.add(
@@ -202,6 +232,19 @@ final class BenchCommand implements Callable<Integer> {
             unique &= report.print(database, comparison.verdict(database));
         }
         return unique ? 0 : StartupException.EXIT_FAILURE;
+    }
+
+    /** A cluster that has just started needs a moment to learn the versions of its nodes. */
+    private boolean awaitKind(Database database) throws SQLException, InterruptedException {
+        long begin = System.nanoTime();
+        while (!database.hasItsKind()) {
+            long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin);
+            if (url != null || millis > VERSION_MILLIS_MAX) {
+                return false;
+            }
+            Thread.sleep(PROBE_PAUSE_MILLIS);
+        }
+        return true;
     }
 
     private void check() {

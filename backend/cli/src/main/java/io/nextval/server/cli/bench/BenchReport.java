@@ -68,7 +68,7 @@ public final class BenchReport {
                         least.sequences());
             }
             for (Outcome other : outcomes.subList(i + 1, i + databases)) {
-                if (other.database().usesKeys()) {
+                if (other.database().isVariant()) {
                     print(
                             "%7d  %9d  warm: %s has %.2f × the rate of %s%n",
                             own.threads(),

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.function.Consumer;
 
 /**
@@ -104,7 +103,7 @@ public final class Comparison {
     private final class Contestant {
         private final Database database;
         private final int threads;
-        private final List<String> sequences = new ArrayList<>();
+        private final List<String> sequences;
         private final Workers workers;
         private Window first = Window.EMPTY;
         private Window warm = Window.EMPTY;
@@ -113,10 +112,9 @@ public final class Comparison {
         Contestant(Database database, int threads, int count) throws SQLException {
             this.database = database;
             this.threads = threads;
-            String run = UUID.randomUUID().toString().substring(0, 8);
+            sequences = Database.newNames(count);
             List<ValueCheck> own = new ArrayList<>();
             for (int i = 0; i < count; i++) {
-                sequences.add("bench_" + run + "_" + i);
                 own.add(new ValueCheck());
             }
             checks.computeIfAbsent(database, d -> new ArrayList<>()).addAll(own);

@@ -6,6 +6,9 @@ import java.util.Arrays;
 final class ValueLog {
     private static final int RUNS_AT_FIRST = 8;
 
+    /** Threads that share a cached block draw millions of runs a second. */
+    private static final int RUNS_MAX = 4_096;
+
     private long[] bounds = new long[2 * RUNS_AT_FIRST];
     private int runs;
 
@@ -22,10 +25,17 @@ final class ValueLog {
         runs++;
     }
 
-    /** Moves all values to {@code check}, and leaves this log empty. */
+    /** Whether the log should be drained before it takes more values. */
+    boolean isFull() {
+        return runs >= RUNS_MAX;
+    }
+
+    /** Moves all values to {@code check} under its monitor, and leaves this log empty. */
     void drainTo(ValueCheck check) {
-        for (int i = 0; i < runs; i++) {
-            check.add(bounds[2 * i], bounds[2 * i + 1]);
+        synchronized (check) {
+            for (int i = 0; i < runs; i++) {
+                check.add(bounds[2 * i], bounds[2 * i + 1]);
+            }
         }
         runs = 0;
     }

@@ -23,7 +23,6 @@ public final class Workers implements AutoCloseable {
     private static final int LATENCY_DIGITS = 3;
 
     private final List<Worker> workers = new ArrayList<>();
-    private final List<ValueCheck> checks;
 
     /**
      * Opens the connections. All sequences are used: if there are more sequences than threads, each
@@ -38,7 +37,6 @@ public final class Workers implements AutoCloseable {
             int rows,
             List<ValueCheck> checks)
             throws SQLException {
-        this.checks = checks;
         try {
             for (int i = 0; i < threads; i++) {
                 Worker worker =
@@ -48,7 +46,8 @@ public final class Workers implements AutoCloseable {
                 workers.add(worker);
                 int first = i % sequences.size();
                 for (int s = first; s < sequences.size(); s += threads) {
-                    worker.draws.add(worker.draw(s, database.sql(sequences.get(s), rows)));
+                    worker.draws.add(
+                            worker.draw(checks.get(s), database.sql(sequences.get(s), rows)));
                 }
             }
         } catch (SQLException e) {
@@ -76,7 +75,7 @@ public final class Workers implements AutoCloseable {
         Histogram latencies = new Histogram(LATENCY_NANOS_MAX, LATENCY_DIGITS);
         long values = 0;
         for (Worker worker : workers) {
-            values += worker.collect(latencies, checks);
+            values += worker.collect(latencies);
         }
         return new Window(values, nanos, latencies);
     }
@@ -89,7 +88,7 @@ public final class Workers implements AutoCloseable {
     }
 
     /** One thread's statement for one sequence, and the values that it returned. */
-    private record Draw(int sequence, PreparedStatement statement, ValueLog log) {}
+    private record Draw(ValueCheck check, PreparedStatement statement, ValueLog log) {}
 
     private static final class Worker implements Runnable {
         private final Connection connection;
@@ -111,8 +110,8 @@ public final class Workers implements AutoCloseable {
             this.connection = connection;
         }
 
-        Draw draw(int sequence, String sql) throws SQLException {
-            return new Draw(sequence, connection.prepareStatement(sql), new ValueLog());
+        Draw draw(ValueCheck check, String sql) throws SQLException {
+            return new Draw(check, connection.prepareStatement(sql), new ValueLog());
         }
 
         void prepare(long nanos, CountDownLatch latch) {
@@ -153,14 +152,17 @@ public final class Workers implements AutoCloseable {
                     values++;
                 }
             }
+            if (draw.log.isFull()) {
+                draw.log.drainTo(draw.check);
+            }
         }
 
-        long collect(Histogram sum, List<ValueCheck> checks) throws SQLException {
+        long collect(Histogram sum) throws SQLException {
             if (failure != null) {
                 throw failure;
             }
             for (Draw draw : draws) {
-                draw.log.drainTo(checks.get(draw.sequence));
+                draw.log.drainTo(draw.check);
             }
             sum.add(latencies);
             return values;

@@ -1,14 +1,22 @@
 package io.nextval.server.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.nextval.testkit.Clusters;
+import io.nextval.testkit.Distribution;
+import io.nextval.testkit.Sql;
+import io.nextval.testkit.TestCluster;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
@@ -27,6 +35,10 @@ final class BenchFaultIT {
 
     private static final Pattern VERDICT =
             Pattern.compile("nextval: ([\\d,]+) values, 0 duplicates, 0 gaps\\R");
+
+    private static final String KINDS = "--kinds --threads 2 --warmup 0 --first 0 --seconds 1";
+
+    @RegisterExtension final Clusters clusters = new Clusters();
 
     @TempDir private Path directory = Path.of("");
 
@@ -55,6 +67,33 @@ final class BenchFaultIT {
                     .containsPattern("number_for has [12]\\.\\d calls per log entry")
                     .containsPattern("number_for: [\\d,]+ values, 0 duplicates, 0 gaps");
         }
+    }
+
+    @Test
+    @Tag("nightly")
+    void measuresAllKindsOnItsOwnNewCluster() throws Exception {
+        try (NextvalCommand bench = bench(KINDS)) {
+            assertThat(bench.awaitExit()).as("%s%s", bench.out(), bench.err()).isZero();
+            assertThat(bench.out())
+                    .containsPattern("ordered: [1-9][\\d,]* values, 0 duplicates")
+                    .containsPattern("cached: [1-9][\\d,]* values, 0 duplicates");
+        }
+    }
+
+    @Test
+    @Tag("nightly")
+    void omitsTheOrderedKindOnAClusterThatLacksIt() throws Exception {
+        Optional<Distribution> released = Distribution.released();
+        assumeTrue(released.isPresent(), "no released version in -Dnextval.released");
+        TestCluster cluster = clusters.prepare(1);
+        cluster.install(released.get(), cluster.nodes().get(0));
+        cluster.restartAll();
+        try (NextvalCommand bench = bench(cluster.url() + " " + KINDS)) {
+            assertThat(bench.awaitExit()).as("%s%s", bench.out(), bench.err()).isZero();
+            assertThat(bench.err()).contains("cannot create ordered sequences yet");
+            assertThat(bench.out()).contains("strict: ", "cached: ").doesNotContain("ordered");
+        }
+        assertThat(Sql.rows(cluster.url(), "SELECT name FROM nextval.sequences")).isEmpty();
     }
 
     @Test
