@@ -248,7 +248,7 @@ class LargestCommandsTest {
         apply(group, Requests.createSequence(ticket(), "ordered", ordered));
         long id =
                 ((Answer.Granted) apply(group, Requests.next(ticket(), "ordered", 1))).sequenceId();
-        assertThat(apply(group, new TakeBlockCommand(id, Long.MAX_VALUE)))
+        assertThat(apply(group, new TakeBlockCommand(id, Long.MAX_VALUE, 0)))
                 .isInstanceOf(Answer.Granted.class);
         apply(group, new BarrierCommand(1, 1));
         apply(group, largest(n -> new BarrierCommand(1, 1, list(n, i -> new Target("", "s")))));

@@ -177,8 +177,8 @@ final class SampleCommands {
     static List<Command> leaderBlocks() {
         return List.of(
                 new SetClusterVersionCommand(ClusterVersion.V0_10),
-                new TakeBlockCommand(8193, 32),
-                new TakeBlockCommand(Long.MAX_VALUE, Long.MIN_VALUE),
+                new TakeBlockCommand(8193, 32, 7),
+                new TakeBlockCommand(Long.MAX_VALUE, Long.MIN_VALUE, 0),
                 new ReturnBlockCommand(8193, 2, 33, 30),
                 new ReturnBlockCommand(Long.MAX_VALUE, -1, Long.MIN_VALUE, Long.MAX_VALUE),
                 new BarrierCommand(-1, 5, List.of()),

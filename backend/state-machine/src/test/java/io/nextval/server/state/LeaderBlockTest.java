@@ -52,7 +52,7 @@ final class LeaderBlockTest {
         begin(ORDERED);
         long epoch = info().epoch();
 
-        assertThat(one(state, new TakeBlockCommand(info().id(), 32)))
+        assertThat(one(state, new TakeBlockCommand(info().id(), 32, 0)))
                 .isEqualTo(new Answer.Granted(info().id(), 2, 32, 1, null));
 
         assertThat(info().lastValue()).isEqualTo(33);
@@ -215,7 +215,7 @@ final class LeaderBlockTest {
         assertThat(take(32)).isZero();
 
         one(state, Requests.dropSequence(ticket(), "s"));
-        assertThat(one(state, new TakeBlockCommand(id, 32))).isEqualTo(Answers.DONE);
+        assertThat(one(state, new TakeBlockCommand(id, 32, 0))).isEqualTo(Answers.DONE);
         assertThat(one(state, new ReturnBlockCommand(id, 0, 1, 1))).isEqualTo(Answers.DONE);
     }
 
@@ -341,7 +341,7 @@ final class LeaderBlockTest {
     /** Returns the count of the block's values. Without a block, the position must stay. */
     private long take(long wanted) {
         long before = info().lastValue();
-        Answer answer = one(state, new TakeBlockCommand(info().id(), wanted));
+        Answer answer = one(state, new TakeBlockCommand(info().id(), wanted, 0));
         if (answer instanceof Answer.Granted block) {
             return block.count();
         }

@@ -171,7 +171,7 @@ final class StrictnessTest {
         upgrade(1);
         create(BLOCKS);
         cluster.run(name, ticket -> Requests.next(ticket, name, 1));
-        cluster.submit(1, new TakeBlockCommand(info().id(), 10));
+        cluster.submit(1, new TakeBlockCommand(info().id(), 10, 0));
 
         if (how.equals("move")) {
             assertThat(cluster.move(name)).isTrue();
@@ -184,7 +184,7 @@ final class StrictnessTest {
         alter("INCREMENT 2");
 
         assertThat(kind()).isEqualTo(ORDERED);
-        assertThat(cluster.submit(group, new TakeBlockCommand(info().id(), 10)))
+        assertThat(cluster.submit(group, new TakeBlockCommand(info().id(), 10, 0)))
                 .isEqualTo(new Answer.Granted(info().id(), 13, 10, 2, null));
     }
 

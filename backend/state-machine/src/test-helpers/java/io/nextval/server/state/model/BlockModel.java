@@ -85,7 +85,7 @@ final class BlockModel {
         int group = cluster.owner(name);
         sendLateReturn(name, info);
         long wanted = random.nextInt(8) == 0 ? Long.MAX_VALUE : random.nextInt(40);
-        Answer answer = submit(group, new TakeBlockCommand(info.id(), wanted));
+        Answer answer = submit(group, new TakeBlockCommand(info.id(), wanted, 0));
         Track track = s.definition.leaderBlocks() ? s.track(new CounterId("", Days.NONE)) : null;
         long count = expectedCount(s, track, wanted);
         if (track == null || count == 0) {
