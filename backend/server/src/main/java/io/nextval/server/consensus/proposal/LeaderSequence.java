@@ -137,6 +137,7 @@ public final class LeaderSequence {
     List<Runnable> taken(@Nullable LeaderBlock opened, long nowNanos) {
         List<Runnable> draws = awaiting;
         block = opened;
+        sizeMax = opened == null ? 0 : sizeMax; // until a draw shows that it is still ordered
         openedNanos = nowNanos;
         awaiting = null;
         return draws == null ? List.of() : draws;

@@ -6,9 +6,12 @@ import io.nextval.server.command.Command;
 import io.nextval.server.config.ServerLimits;
 import io.nextval.server.threads.DeferredWakeUps;
 
+import org.jspecify.annotations.Nullable;
+
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -83,6 +86,10 @@ public final class Proposer implements AutoCloseable {
     private volatile boolean leading;
     private volatile boolean closed;
     private volatile boolean stamps;
+
+    /** Not null while no entry is formed; it completes when none is in flight. */
+    private volatile @Nullable CompletableFuture<Void> drained;
+
     private volatile InstantSource wallClock = InstantSource.system();
     private volatile long busyUntilNanos = System.nanoTime();
 
@@ -164,6 +171,40 @@ public final class Proposer implements AutoCloseable {
     /** Called when a batch has its outcome, so that the next entry can be sent. */
     void batchEnded() {
         inFlight.decrementAndGet();
+        checkDrained();
+        wake();
+    }
+
+    /**
+     * Forms no entry until {@link #resume}. The future completes when all entries have their
+     * outcome, so that the end of this leadership leaves no request in doubt.
+     */
+    public CompletableFuture<Void> drain() {
+        CompletableFuture<Void> waiter = new CompletableFuture<>();
+        drained = waiter;
+        checkDrained();
+        return waiter;
+    }
+
+    /** Checks between two turns, because a turn may be about to send an entry. */
+    private void checkDrained() {
+        CompletableFuture<Void> waiter = drained;
+        try {
+            if (waiter != null) {
+                turns.execute(
+                        () -> {
+                            if (inFlight.get() == 0) {
+                                waiter.complete(null);
+                            }
+                        });
+            }
+        } catch (RejectedExecutionException e) {
+            // The node is closing.
+        }
+    }
+
+    public void resume() {
+        drained = null;
         wake();
     }
 
@@ -197,7 +238,7 @@ public final class Proposer implements AutoCloseable {
         if (!leading || closed) {
             return !waiting.isEmpty();
         }
-        Proposal next = inFlight.get() < IN_FLIGHT_MAX ? waiting.peek() : null;
+        Proposal next = inFlight.get() < IN_FLIGHT_MAX && drained == null ? waiting.peek() : null;
         return next != null && !blocks.mustWait(next);
     }
 

@@ -103,7 +103,7 @@ public final class GroupReplica implements GroupLog, AutoCloseable {
                         this::onLoop,
                         (entry, batch) -> entries.append(division, entry, batch),
                         new BlockReplica(this));
-        this.memoryDraws = new MemoryDraws(this, proposer.blocks());
+        this.memoryDraws = new MemoryDraws(this, proposer);
         this.reads = new ReplicaReads(this);
         this.link = new LeaderLink(group, peers -> PeerClient.ordering(groupId, peers, tls));
     }

@@ -20,7 +20,7 @@ import java.util.concurrent.atomic.AtomicLong;
 final class LeadershipTransfers {
     private static final Logger LOG = LoggerFactory.getLogger(LeadershipTransfers.class);
     private static final long TIMEOUT_MILLIS = 3_000;
-    private static final long RETURN_MILLIS = 1_000;
+    private static final long COMMIT_MILLIS = 1_000;
 
     private final ClientId clientId = ClientId.randomId();
     private final AtomicLong callIds = new AtomicLong();
@@ -40,7 +40,9 @@ final class LeadershipTransfers {
             if (!DiskCheck.passes(replica, RaftPeerId.valueOf(peer))) {
                 return false;
             }
-            awaitReturns(returned);
+            if (inTime(returned)) {
+                boolean unused = inTime(replica.memoryDraws().drain());
+            }
             return handOver(server, replica, target, peer);
         } finally {
             replica.memoryDraws().resume();
@@ -49,19 +51,20 @@ final class LeadershipTransfers {
 
     /** Makes the leaders of these groups return their blocks, because this node is stopping. */
     static void returnBlocks(List<GroupReplica> replicas) {
-        awaitReturns(
-                CompletableFuture.allOf(
-                        replicas.stream()
-                                .map(replica -> replica.memoryDraws().stop())
-                                .toArray(CompletableFuture<?>[]::new)));
+        boolean unused =
+                inTime(
+                        CompletableFuture.allOf(
+                                replicas.stream()
+                                        .map(replica -> replica.memoryDraws().stop())
+                                        .toArray(CompletableFuture<?>[]::new)));
     }
 
     /** A leader that cannot commit in time has failed, and availability matters more than a gap. */
-    private static void awaitReturns(CompletableFuture<?> returned) {
-        var unused =
-                returned.handle((done, failure) -> true)
-                        .completeOnTimeout(false, RETURN_MILLIS, TimeUnit.MILLISECONDS)
-                        .join();
+    private static boolean inTime(CompletableFuture<?> committed) {
+        return committed
+                .handle((done, failure) -> true)
+                .completeOnTimeout(false, COMMIT_MILLIS, TimeUnit.MILLISECONDS)
+                .join();
     }
 
     private boolean handOver(RaftServer server, GroupReplica replica, String target, String peer) {

@@ -10,6 +10,7 @@ import io.nextval.server.consensus.proposal.InternalProposal;
 import io.nextval.server.consensus.proposal.LeaderBlocks;
 import io.nextval.server.consensus.proposal.LeaderSequence;
 import io.nextval.server.consensus.proposal.Proposal;
+import io.nextval.server.consensus.proposal.Proposer;
 import io.nextval.server.consensus.replication.PeerRpcType;
 import io.nextval.server.consensus.replication.TermCheck;
 import io.nextval.server.state.access.Caller;
@@ -40,12 +41,14 @@ public final class MemoryDraws {
     private static final int WAITS_MAX = 2;
 
     private final GroupReplica replica;
+    private final Proposer proposer;
     private final LeaderBlocks blocks;
     private final Map<EventLoop, TermCheck> checks = new ConcurrentHashMap<>();
 
-    MemoryDraws(GroupReplica replica, LeaderBlocks blocks) {
+    MemoryDraws(GroupReplica replica, Proposer proposer) {
+        this.proposer = proposer;
         this.replica = replica;
-        this.blocks = blocks;
+        this.blocks = proposer.blocks();
     }
 
     /** Begins to return the blocks of idle sequences. */
@@ -157,7 +160,18 @@ public final class MemoryDraws {
                 : CompletableFuture.completedFuture(null);
     }
 
+    /**
+     * Lets the entries in flight end, and forms none until {@link #resume}. Otherwise a transfer
+     * would leave draws in doubt, and the next leader could serve their retries from its block.
+     */
+    CompletableFuture<?> drain() {
+        return replica.state().sequences().hasLeaderBlocks()
+                ? proposer.drain()
+                : CompletableFuture.completedFuture(null);
+    }
+
     void resume() {
+        proposer.resume();
         blocks.resume();
     }
 
