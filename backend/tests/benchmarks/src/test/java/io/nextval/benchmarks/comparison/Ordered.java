@@ -4,6 +4,7 @@ import io.nextval.testkit.Sql;
 
 import java.io.IOException;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -62,6 +63,11 @@ final class Ordered {
         return versions;
     }
 
+    /** A little shorter than in the other sections, so that this one stays below ten minutes. */
+    Duration turn() {
+        return effort.turn().multipliedBy(5).dividedBy(6);
+    }
+
     boolean selects(String row) {
         return selection.matcher(row).find();
     }
@@ -111,8 +117,8 @@ final class Ordered {
             }
         }
         // The first pass makes the JIT compiler discard code as each new kind of draw arrives.
-        Case.warmUp(cases, effort.warmUp(6 * kinds.size()));
-        Case.warmUp(cases, effort.warmUp(24 * kinds.size()));
+        Case.warmUp(cases, effort.warmUp(4 * kinds.size()));
+        Case.warmUp(cases, effort.warmUp(20 * kinds.size()));
         for (Target target : targets) {
             target.close();
         }

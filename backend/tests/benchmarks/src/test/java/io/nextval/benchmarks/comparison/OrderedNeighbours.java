@@ -93,7 +93,8 @@ record OrderedNeighbours(Ordered section, Postgres postgres) {
                             size));
         }
         // The measured part of a turn covers the slowest poll, which comes every two seconds.
-        List<List<Case>> cases = inTurns(loads, neighbours, section.effort.turn().multipliedBy(3));
+        List<List<Case>> cases =
+                inTurns(loads, neighbours, section.turn().multipliedBy(10).dividedBy(3));
         if (readers.contains(RANGES)) {
             section.servers.signal("ranges", "CONT");
             awaitRanges(rangesPort);
@@ -217,7 +218,7 @@ record OrderedNeighbours(Ordered section, Postgres postgres) {
         for (Kind kind : section.kinds) {
             neighbours.add(background -> quietSequences(kind, background));
         }
-        List<List<Case>> cases = inTurns(loads, neighbours, section.effort.turn());
+        List<List<Case>> cases = inTurns(loads, neighbours, section.turn());
         for (int load = 0; load < loads.size(); load++) {
             Case alone = cases.get(0).get(load);
             Case strict = cases.get(1).get(load);
@@ -278,7 +279,7 @@ record OrderedNeighbours(Ordered section, Postgres postgres) {
                             .map(load -> new Case(load.target(), load.callers(), load.counters()))
                             .toList();
             cases.add(own);
-            beside(neighbour, () -> Case.warmUp(own, section.effort.warmUp(5)));
+            beside(neighbour, () -> Case.warmUp(own, section.effort.warmUp(4)));
         }
         for (int round = 0; round < section.effort.rounds(); round++) {
             for (int i = 0; i < neighbours.size(); i++) {

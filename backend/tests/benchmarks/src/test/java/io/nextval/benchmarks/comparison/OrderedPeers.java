@@ -76,7 +76,7 @@ record OrderedPeers(Ordered section, Postgres postgres, Target sequences, Target
             return;
         }
         // The blocks of many sequences need longer to grow.
-        int warmUpSeconds = counters == 1 ? 2 * WARM_UP_SECONDS : 6 * WARM_UP_SECONDS;
+        int warmUpSeconds = WARM_UP_SECONDS * (counters == 1 ? peers.size() : 6);
         Targets targets = kind -> section.draws(kind, port, counters);
         section.part(load, () -> compare(targets, callers, counters, peers, warmUpSeconds, 1));
     }
@@ -165,7 +165,7 @@ record OrderedPeers(Ordered section, Postgres postgres, Target sequences, Target
             Case.warmUp(cases, section.effort.warmUp(warmUpSeconds).dividedBy(2));
         }
         for (int round = 0; round < section.effort.rounds(); round++) {
-            Case.round(round, cases, section.effort.turn());
+            Case.round(round, cases, section.turn());
         }
         Case strict = ours.get(0);
         Case ordered = ours.size() > 1 ? ours.get(1) : null;
