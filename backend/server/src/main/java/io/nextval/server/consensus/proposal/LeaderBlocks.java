@@ -255,14 +255,16 @@ public final class LeaderBlocks {
         Map<LeaderSequence, Long> demands = new LinkedHashMap<>();
         // A read sees the state after its whole entry, so that entry takes no block for it.
         Set<LeaderSequence> exact = new HashSet<>();
-        boolean all = false;
+        boolean readsAll = false;
+        boolean closesAll = false;
         for (Proposal proposal : proposals) {
             Command command = proposal.command();
             Concern concern = Concern.of(command);
-            if (all && concern instanceof Concern.All) {
+            if (concern instanceof Concern.All) {
+                closesAll = true;
+                readsAll |= command instanceof BarrierCommand;
                 continue;
             }
-            all |= concern instanceof Concern.All;
             long demand = Concern.demand(command);
             for (LeaderSequence source : sources(concern)) {
                 demands.merge(source, source.suits(demand) ? demand : 0, Math::max);
@@ -271,6 +273,10 @@ public final class LeaderBlocks {
                 }
             }
         }
+        if (closesAll) {
+            byId.values().forEach(source -> demands.putIfAbsent(source, 0L));
+        }
+        boolean mayTake = suspensions == 0 && !readsAll;
         long term = replica.term();
         long now = System.nanoTime();
         List<Proposal> entry = new ArrayList<>();
@@ -281,7 +287,7 @@ public final class LeaderBlocks {
             if (rest != null) {
                 entry.add(new Own(rest, null));
             }
-            if (concerned.getValue() > 0 && suspensions == 0 && !exact.contains(source)) {
+            if (concerned.getValue() > 0 && mayTake && !exact.contains(source)) {
                 takes.add(new Own(source.take(), source));
             }
         }
