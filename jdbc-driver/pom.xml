@@ -240,10 +240,6 @@
                 <include>io.nextval.spring</include>
                 <include>io.nextval.liquibase</include>
               </includes>
-              <excludes>
-                <!-- It named a table without a key column, which is no longer numbered. -->
-                <exclude>io.nextval.jdbc.DocumentNumberer$Builder#databaseName(java.lang.String)</exclude>
-              </excludes>
               <includeExclusively>true</includeExclusively>
               <onlyModified>true</onlyModified>
               <ignoreMissingClassesByRegularExpressions>

@@ -147,11 +147,14 @@ public final class Distribution {
         }
     }
 
+    /** The latest build; that of an earlier version may still be there. */
     private static Path built() {
         Path target = SourceTree.DISTRIBUTION.resolve("target");
         try (Stream<Path> files = Files.list(target)) {
             return files.filter(file -> Files.isDirectory(file.resolve("lib")))
-                    .max(Comparator.naturalOrder())
+                    .max(
+                            Comparator.comparingLong(
+                                    file -> file.resolve("lib").toFile().lastModified()))
                     .orElse(target);
         } catch (IOException e) {
             throw new UncheckedIOException("`mvn package` makes a distribution in " + target, e);

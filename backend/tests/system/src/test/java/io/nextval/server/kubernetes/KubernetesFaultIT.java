@@ -306,7 +306,7 @@ final class KubernetesFaultIT {
         return "sh " + Files.writeString(directory.resolve("guard.sh"), script);
     }
 
-    /** A file of release 0.7.0, the last one without the chart, with the image of 0.8.0. */
+    /** A file of release 0.7.0, the last one without the chart, with the image of 0.9.0. */
     private static Path earlier(String file) throws URISyntaxException {
         return Path.of(
                 Objects.requireNonNull(KubernetesFaultIT.class.getResource("0.7.0/" + file))

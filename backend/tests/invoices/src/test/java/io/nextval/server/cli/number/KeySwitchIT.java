@@ -2,14 +2,12 @@ package io.nextval.server.cli.number;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.zaxxer.hikari.HikariDataSource;
 
 import io.nextval.jdbc.DocumentNumberer;
 import io.nextval.server.cli.Launcher;
 import io.nextval.server.cli.terminal.Streams;
-import io.nextval.testkit.Distribution;
 import io.nextval.testkit.Size;
 import io.nextval.testkit.Sql;
 
@@ -40,7 +38,6 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
@@ -49,12 +46,13 @@ import java.util.concurrent.Future;
 
 /**
  * Follows "Add the key to a numbered table" of docs/reference/attach.md, while an application
- * commits invoices and two instances of a released driver compete for each of them.
+ * commits invoices and two instances of a {@link KeylessNumberer} compete for each of them.
  */
 @Timeout(600)
 final class KeySwitchIT {
     private static final int ROWS_PER_PHASE = Size.of(60, 1_000);
     private static final int WRITERS = 3;
+    private static final int INSTANCES = 2;
     private static final String WHEN = "issued";
 
     /** No constraint hides a duplicate. The check interrupts the numbering of one invoice. */
@@ -67,7 +65,7 @@ final class KeySwitchIT {
     private static Servers servers;
 
     private final List<LoadedNumberer> running = new CopyOnWriteArrayList<>();
-    private final List<LoadedNumberer> deployed = new ArrayList<>();
+    private final List<KeylessNumberer> earlier = new ArrayList<>();
     private final List<HikariDataSource> pools = new ArrayList<>();
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private volatile boolean stopped;
@@ -86,6 +84,7 @@ final class KeySwitchIT {
     @AfterEach
     void stopAll() throws Exception {
         stopped = true;
+        earlier.forEach(KeylessNumberer::stop);
         threads.shutdownNow();
         for (LoadedNumberer each : running) {
             each.close();
@@ -96,15 +95,14 @@ final class KeySwitchIT {
     @Test
     @Tag("sized")
     void aRunningTableSwitchesWithoutAGapOrASecondNumber() throws Exception {
-        Optional<Distribution> release = Distribution.released();
-        assumeTrue(release.isPresent(), "no released version in -Dnextval.released");
         create("rolling");
-        ClassLoader old = release.get().driver().getClass().getClassLoader();
-        deploy(old, Map.of("when", WHEN));
-        // Until a table has a number, two instances of that release can disagree on its name.
-        execute("INSERT INTO invoice (tenant, issued) VALUES ('t0', true)");
-        await().atMost(Duration.ofMinutes(1)).until(() -> count("code IS NOT NULL") == 1);
-        deploy(old, Map.of("when", WHEN));
+        List<Future<Set<String>>> announced = new ArrayList<>();
+        for (int i = 0; i < INSTANCES; i++) {
+            KeylessNumberer old =
+                    new KeylessNumberer(servers.database(name), servers.cluster(), name);
+            earlier.add(old);
+            announced.add(threads.submit(old::run));
+        }
         List<Future<?>> writers = new ArrayList<>();
         for (int i = 0; i < WRITERS; i++) {
             writers.add(threads.submit(this::write));
@@ -113,17 +111,17 @@ final class KeySwitchIT {
 
         assertThat(run(1, "attach", "--apply")).contains("--switch");
         work();
-        List<LoadedNumberer> earlier = List.copyOf(running);
-        for (int i = 0; i < earlier.size(); i++) {
-            deploy(DocumentNumberer.class.getClassLoader(), Map.of("when", WHEN));
+        for (int i = 0; i < INSTANCES; i++) {
+            deploy();
         }
         work();
         Files.writeString(file(), "key-column = nextval_key\n", StandardOpenOption.APPEND);
         assertThat(run(1, "attach", "--apply", "--switch")).contains("still draws for this table");
         assertThat(count("nextval_key IS NOT NULL")).isZero();
-        for (LoadedNumberer each : earlier) {
-            running.remove(each);
-            each.close();
+        earlier.forEach(KeylessNumberer::stop);
+        Set<String> heard = new HashSet<>();
+        for (Future<Set<String>> each : announced) {
+            heard.addAll(each.get());
         }
 
         assertThat(run(1, "attach", "--apply", "--switch")).contains("id 20 has drawn");
@@ -138,7 +136,7 @@ final class KeySwitchIT {
             writer.get();
         }
         execute("UPDATE invoice SET issued = true WHERE NOT issued");
-        assertComplete();
+        assertComplete(heard);
         assertThat(run(0, "audit")).contains("No gaps");
     }
 
@@ -169,15 +167,19 @@ final class KeySwitchIT {
         return servers.directory().resolve(name + ".table");
     }
 
-    private void deploy(ClassLoader driver, Map<String, String> settings) throws Exception {
+    private void deploy() throws Exception {
         HikariDataSource pool = new HikariDataSource();
         pool.setMaximumPoolSize(3);
         pool.setJdbcUrl(servers.database(name));
         pools.add(pool);
         LoadedNumberer numberer =
-                new LoadedNumberer(driver, pool, servers.cluster(), name, settings);
+                new LoadedNumberer(
+                        DocumentNumberer.class.getClassLoader(),
+                        pool,
+                        servers.cluster(),
+                        name,
+                        Map.of("when", WHEN));
         running.add(numberer);
-        deployed.add(numberer);
     }
 
     /** Every third invoice stays a draft for a while. All instances hear of each commit. */
@@ -212,7 +214,7 @@ final class KeySwitchIT {
         await().atMost(Duration.ofMinutes(2)).until(() -> count("code IS NOT NULL") >= goal);
     }
 
-    private void assertComplete() throws SQLException {
+    private void assertComplete(Set<String> heardEarlier) throws SQLException {
         String accounts = " FROM nextval.numbers WHERE sequence_name = '" + name + "'";
         await().atMost(Duration.ofMinutes(1))
                 .untilAsserted(
@@ -231,8 +233,8 @@ final class KeySwitchIT {
                 .as("each tenant has the numbers 1 to n")
                 .hasSize(4)
                 .allMatch(each -> each.startsWith("t"));
-        Set<String> heard = new HashSet<>();
-        deployed.forEach(each -> heard.addAll(each.heard()));
+        Set<String> heard = new HashSet<>(heardEarlier);
+        running.forEach(each -> heard.addAll(each.heard()));
         assertThat(heard)
                 .as("announced")
                 .isEqualTo(

@@ -42,7 +42,7 @@ spec:
               type: RuntimeDefault
           containers:
             - name: backup
-              image: nextval/nextval:0.8.0
+              image: nextval/nextval:0.9.0
               command:
                 - /opt/nextval/bin/nextval-backup
                 - /var/lib/nextval

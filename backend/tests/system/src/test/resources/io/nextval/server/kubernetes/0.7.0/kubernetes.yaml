@@ -87,7 +87,7 @@ spec:
                 matchLabels: *labels
       containers:
         - name: nextval
-          image: nextval/nextval:0.8.0
+          image: nextval/nextval:0.9.0
           env:
             - name: NAMESPACE
               valueFrom:
