@@ -197,8 +197,7 @@ final class ImportCommand implements Callable<Integer> {
             names = "--cache",
             paramLabel = "N",
             description =
-                    "CACHE option of the created sequences. Default: that of the source"
-                            + " if it is Nextval, otherwise no cache.")
+                    "CACHE option of the created sequences: 1 makes them strict, and more lets drivers cache them. By default, the counter of a column and a sequence with an increment above 1 get CACHE 1000 ORDER, and the others are strict. A sequence from Nextval keeps its kind.")
     private @Nullable Integer cache;
 
     @Option(

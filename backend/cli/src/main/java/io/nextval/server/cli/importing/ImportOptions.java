@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param margin how many values the source may still issue while the import runs, and until its
  *     clients switch to the cluster
  * @param cache the CACHE of new sequences; 1 for none, which is the strict kind; 0 for that of a
- *     Nextval source, and otherwise none
+ *     Nextval source, and otherwise the kind that suits the source
  * @param dryRun whether nothing is written
  * @param privileges whether a cluster in use gets the users and privileges of a dump
  * @param byRule whether a sequence of a dump gets the default of {@link MarginRule}, in place of

@@ -85,7 +85,8 @@ record MergedSequence(Finding finding, @Nullable String refusal, List<String> re
                         values(all, SourceSequence::note)
                                 .filter(note -> !note.isEmpty())
                                 .collect(Collectors.joining("; ")),
-                        all.stream().flatMap(each -> each.columns().stream()).toList());
+                        all.stream().flatMap(each -> each.columns().stream()).toList(),
+                        all.stream().anyMatch(SourceSequence::owned));
         String refusal = refusal(shares, all);
         List<String> remarks = new ArrayList<>();
         if (refusal == null && all.size() > 1) {

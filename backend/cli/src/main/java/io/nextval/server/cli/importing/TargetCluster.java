@@ -19,6 +19,7 @@ import java.sql.SQLException;
 
 /** Reads, creates and advances the sequences of one schema in the cluster. */
 final class TargetCluster {
+    private static final int ORDERED_CACHE = 1_000;
     private static final BigInteger LEAST = BigInteger.valueOf(Long.MIN_VALUE);
     private static final BigInteger GREATEST = BigInteger.valueOf(Long.MAX_VALUE);
 
@@ -92,7 +93,8 @@ final class TargetCluster {
      * Creates a sequence with the source's options and the given start. Clamps its bounds to {@code
      * bigint}.
      *
-     * @param cache the size of the blocks that drivers may reserve; 1 for none, 0 if unspecified
+     * @param cache the size of the blocks that drivers may reserve; 1 for a strict sequence, 0 for
+     *     the kind that suits the source
      */
     void create(SourceSequence sequence, BigInteger start, int cache) throws SQLException {
         execute(creation(sequence, start, cache));
@@ -117,7 +119,15 @@ final class TargetCluster {
                 + " START WITH "
                 + start
                 + (sequence.cycle() ? " CYCLE" : "")
-                + (cache > 1 ? " CACHE " + cache : "");
+                + kind(sequence, cache);
+    }
+
+    /** A cluster that is still being upgraded makes the ordered kind strict. */
+    private static String kind(SourceSequence sequence, int cache) {
+        if (cache == 0 && sequence.toleratesGaps()) {
+            return " CACHE " + ORDERED_CACHE + " ORDER";
+        }
+        return cache > 1 ? " CACHE " + cache : "";
     }
 
     /** Sets the value at which RESTART begins, clamped to {@code bigint}. Keeps the next value. */

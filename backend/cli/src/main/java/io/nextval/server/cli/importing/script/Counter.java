@@ -291,6 +291,7 @@ final class Counter extends Named {
                 values.least(),
                 values.greatest(),
                 columnTypes,
+                owner != null,
                 doubt);
     }
 }

@@ -20,6 +20,7 @@ import java.util.Map;
  * @param least the least value of its columns in the file's data; null if there is none
  * @param greatest the greatest one
  * @param columnTypes the type of each column that it fills, by table and column
+ * @param owned whether a column owns it
  * @param doubt why {@code next} is not known, or may be wrong; empty if it is neither
  */
 public record Found(
@@ -40,6 +41,7 @@ public record Found(
         @Nullable BigInteger least,
         @Nullable BigInteger greatest,
         Map<String, String> columnTypes,
+        boolean owned,
         String doubt) {
 
     /** A placeholder for the sequences that an unrecognised statement may define. */
@@ -47,7 +49,7 @@ public record Found(
         BigInteger one = BigInteger.ONE;
         return new Found(
                 "", "", "", null, false, "bigint", one, one, one, false, one, null, null, false,
-                null, null, Map.of(), reason);
+                null, null, Map.of(), false, reason);
     }
 
     /** Whether {@code next} holds only if nothing has drawn from it since the script ran. */

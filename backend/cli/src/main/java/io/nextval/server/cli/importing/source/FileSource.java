@@ -135,7 +135,8 @@ public final class FileSource {
                             last(found, next),
                             next,
                             found.doubt(),
-                            List.of());
+                            List.of(),
+                            found.owned());
             boolean compares = options.compareColumns() || !found.said();
             @Nullable BigInteger extreme = sequence.ascending() ? found.greatest() : found.least();
             return sequence.beyond(compares && extreme != null ? new BigDecimal(extreme) : null)

@@ -23,6 +23,9 @@ final class PostgresCatalog implements SourceCatalog {
                    s.seqincrement AS increment, s.seqmin AS minimum, s.seqmax AS maximum,
                    s.seqcycle AS cycle, s.seqstart AS start,
                    obj_description(c.oid, 'pg_class') AS comment,
+                   EXISTS (SELECT FROM pg_catalog.pg_depend d
+                           WHERE d.classid = 'pg_catalog.pg_class'::regclass AND d.objid = c.oid
+                             AND d.deptype IN ('a', 'i') AND d.refobjsubid > 0) AS owned,
                    has_schema_privilege(n.oid, 'USAGE')
                        AND has_sequence_privilege(c.oid, 'SELECT') AS readable
             FROM pg_catalog.pg_sequence s
@@ -159,6 +162,7 @@ final class PostgresCatalog implements SourceCatalog {
             BigInteger maximum,
             boolean cycle,
             BigInteger start,
+            boolean owned,
             boolean readable,
             @Nullable RangeRecord range) {
         static Definition of(ResultSet row) throws SQLException {
@@ -171,6 +175,7 @@ final class PostgresCatalog implements SourceCatalog {
                     SourceReader.integer(row, "maximum"),
                     row.getBoolean("cycle"),
                     SourceReader.integer(row, "start"),
+                    row.getBoolean("owned"),
                     row.getBoolean("readable"),
                     RangeRecord.of(row.getString("comment")));
         }
@@ -188,7 +193,10 @@ final class PostgresCatalog implements SourceCatalog {
                     cycle,
                     start,
                     called ? value : null,
-                    called ? value.add(increment) : value);
+                    called ? value.add(increment) : value,
+                    "",
+                    List.of(),
+                    owned);
         }
     }
 }

@@ -19,6 +19,7 @@ import java.util.List;
  * @param next the value that the source would issue next, past a bound if there is none left
  * @param note a remark for the user; may be empty
  * @param columns the columns that it is known to fill
+ * @param owned whether a column owns it, as a serial or identity column does in PostgreSQL
  */
 public record SourceSequence(
         String source,
@@ -32,7 +33,8 @@ public record SourceSequence(
         @Nullable BigInteger last,
         BigInteger next,
         String note,
-        List<ColumnRange> columns)
+        List<ColumnRange> columns,
+        boolean owned)
         implements Finding {
     public static final String BIGINT = "bigint";
 
@@ -56,7 +58,15 @@ public record SourceSequence(
             BigInteger next) {
         this(
                 source, name, type, increment, minimum, maximum, cycle, start, last, next, "",
-                List.of());
+                List.of(), false);
+    }
+
+    /**
+     * Whether its users already bear gaps. The counter of a column skips values after a crash or a
+     * rollback, and the callers of a sequence with a larger increment lose ids whenever they stop.
+     */
+    public boolean toleratesGaps() {
+        return isColumn() || owned || increment.compareTo(BigInteger.ONE) > 0;
     }
 
     public boolean ascending() {
@@ -92,7 +102,8 @@ public record SourceSequence(
                 seen,
                 next.add(steps.multiply(increment)),
                 note,
-                columns);
+                columns,
+                owned);
     }
 
     /**
@@ -113,7 +124,8 @@ public record SourceSequence(
                 last,
                 next,
                 note,
-                used.isEmpty() ? all : used);
+                used.isEmpty() ? all : used,
+                owned);
     }
 
     /** Returns this sequence with a closer bound, and with a note that gives the reason. */
@@ -131,7 +143,8 @@ public record SourceSequence(
                 last,
                 next,
                 note.isEmpty() ? remark : note + "; " + remark,
-                columns);
+                columns,
+                owned);
     }
 
     /** The first value for the cluster: {@code margin} values after the source's next value. */

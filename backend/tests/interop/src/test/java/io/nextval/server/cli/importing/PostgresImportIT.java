@@ -20,6 +20,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
@@ -237,6 +238,52 @@ final class PostgresImportIT {
         assertThat(run.exitCode()).isEqualTo(1);
         assertThat(run.line("worn"))
                 .endsWith("failed: it is exhausted in the source, at MAXVALUE 5");
+    }
+
+    @Test
+    void onlySourcesThatAlreadyLeaveGapsBecomeOrdered() throws Exception {
+        String script =
+                """
+                CREATE SCHEMA kinds;
+                CREATE SEQUENCE kinds.invoices;
+                CREATE SEQUENCE kinds.pooled INCREMENT 50;
+                CREATE SEQUENCE kinds.down INCREMENT -1;
+                CREATE TABLE kinds.t (a serial, b bigint GENERATED ALWAYS AS IDENTITY,
+                    number bigint DEFAULT nextval('kinds.invoices'), known serial);
+                """;
+        Sql.run(source, script);
+        Path file = Files.writeString(files.resolve("kinds.sql"), script);
+        List<String> byDefault =
+                List.of(
+                        "down|strict|1",
+                        "invoices|strict|1",
+                        "pooled|ordered|1000",
+                        "t_a_seq|ordered|1000",
+                        "t_b_seq|ordered|1000",
+                        "t_known_seq|strict|1");
+
+        assertThat(kinds("live", from)).isEqualTo(byDefault);
+        assertThat(kinds("file", file.toString(), "--dialect=postgresql", "--assume-unused"))
+                .isEqualTo(byDefault);
+        assertThat(kinds("strict", from, "--cache=1"))
+                .hasSize(6)
+                .allMatch(row -> row.endsWith("|strict|1"));
+        assertThat(kinds("cached", from, "--cache=9"))
+                .contains("invoices|cached|9", "t_a_seq|cached|9", "t_known_seq|strict|1");
+    }
+
+    /** Imports into a cluster that has one of the sequences, and returns the kind of each. */
+    private static List<String> kinds(String name, String origin, String... options)
+            throws SQLException {
+        String to = "jdbc:nextval:mem:import-kinds-" + name;
+        io.nextval.testkit.Sql.execute(to, "CREATE SEQUENCE t_known_seq");
+        List<String> arguments = new ArrayList<>(List.of("--schema=kinds", "--margin=0"));
+        arguments.addAll(List.of(options));
+        ImportRun run = ImportRun.of(origin, to, arguments.toArray(String[]::new));
+        assertThat(run.exitCode()).as(run.out() + run.err()).isZero();
+        assertThat(run.out() + run.err()).doesNotContain("CACHE", "leader");
+        return io.nextval.testkit.Sql.rows(
+                to, "SELECT name, strictness, cache FROM nextval.sequences ORDER BY name");
     }
 
     @Test
