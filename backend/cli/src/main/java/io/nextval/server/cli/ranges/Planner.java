@@ -7,6 +7,7 @@ import io.nextval.server.cli.ranges.Plan.Move;
 import io.nextval.server.cli.ranges.Plan.Reason;
 import io.nextval.server.cli.ranges.Reading.Issuer;
 import io.nextval.sql.model.SequenceDefinition;
+import io.nextval.sql.model.Strictness;
 import io.nextval.wire.optimizers.RangeMark;
 
 import org.jspecify.annotations.Nullable;
@@ -235,10 +236,10 @@ final class Planner {
         } else if (definition != null
                 && (definition.cycle()
                         || definition.increment() < 0
-                        || definition.cache() > 1
+                        || definition.strictness() == Strictness.CACHED
                         || definition.accounts()
                         || !definition.numbering().isNone())) {
-            return "the cluster's sequence must ascend, without CYCLE, CACHE, accounts, series, periods or a format; alter it, or name another one in the id file";
+            return "the cluster's sequence must ascend and be strict or ordered, without CYCLE, accounts, series, periods or a format; alter it, or name another one in the id file";
         }
         return null;
     }

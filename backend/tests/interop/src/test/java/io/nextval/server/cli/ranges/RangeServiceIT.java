@@ -15,7 +15,10 @@ import io.nextval.server.cli.ids.IdSection;
 import io.nextval.server.cli.importing.ImportProcess;
 import io.nextval.server.cli.importing.ImportRun;
 import io.nextval.server.cli.service.Shutdown;
+import io.nextval.server.config.HostPort;
+import io.nextval.server.config.NodeConfig;
 import io.nextval.server.fixtures.Prometheus;
+import io.nextval.server.node.Node;
 import io.nextval.testkit.FreePorts;
 import io.nextval.testkit.SourceTree;
 import io.nextval.testkit.Sql;
@@ -69,7 +72,8 @@ final class RangeServiceIT {
     private static final Path RULES =
             SourceTree.ASSEMBLY.resolve("conf/prometheus/nextval.rules.yml");
 
-    private final String address = "127.0.0.1:" + FreePorts.next();
+    private final int port = FreePorts.next();
+    private final String address = "127.0.0.1:" + port;
 
     @Test
     void theServiceMovesRangesAndEachAlertFiresAfterItsCause() throws Exception {
@@ -176,15 +180,66 @@ final class RangeServiceIT {
                     if (rounds.incrementAndGet() > 4) {
                         shutdown.begin();
                     }
-                    return IdFile.read(
-                            List.of(shop.idFile),
-                            "public",
-                            (url, user, password) ->
-                                    new SourceDatabase(url, user, null, List.of()));
+                    return sections();
                 };
         new RangeService(files, this::cluster, null, shutdown).run(Duration.ofMillis(1), null);
 
         assertThat(Sql.next(shop.cluster, Shop.ORDERS)).isEqualTo(before + 20_000_000 + 1);
+    }
+
+    @Test
+    void theRoundsCloseNoBlockOfAnotherSequence() throws Exception {
+        HostPort any = new HostPort("127.0.0.1", 0);
+        HostPort http = new HostPort("127.0.0.1", port);
+        NodeConfig config =
+                new NodeConfig("n1", directory.resolve("n1"), any, null, any, http, Map.of());
+        try (Node node = Node.start(config.asEmbedded())) {
+            assertThat(node.awaitReady(Duration.ofSeconds(60))).isTrue();
+            shop.cluster = "jdbc:nextval://" + node.clientAddress();
+            shop.switchOrders();
+            use(eu, 0.6);
+            Span halfUsed = bounds(eu);
+            execute(shop.cluster, "CREATE SEQUENCE other CACHE 1000 ORDER");
+            drawOther();
+            drawOther(); // takes a block
+
+            Shutdown shutdown = new Shutdown();
+            AtomicInteger draws = new AtomicInteger();
+            Supplier<List<IdSection>> files =
+                    () -> {
+                        drawOther();
+                        if (draws.incrementAndGet() > 4) {
+                            shutdown.begin();
+                        }
+                        return sections();
+                    };
+            new RangeService(files, this::cluster, null, shutdown).run(Duration.ofMillis(1), null);
+
+            assertThat(bounds(eu).first()).isGreaterThan(halfUsed.last());
+            assertThat(
+                            all(
+                                    "(?m)^nextval_block_numbers_total\\S* ([1-9]\\d*)",
+                                    get("/metrics").body()))
+                    .as("the draws from memory")
+                    .containsExactly(draws.toString());
+        } finally {
+            shop.cluster = Shop.CLUSTER;
+        }
+    }
+
+    private void drawOther() {
+        try {
+            Sql.next(shop.cluster, "other");
+        } catch (SQLException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private List<IdSection> sections() {
+        return IdFile.read(
+                List.of(shop.idFile),
+                "public",
+                (url, user, password) -> new SourceDatabase(url, user, null, List.of()));
     }
 
     private Connection cluster() {

@@ -9,6 +9,8 @@ import static io.nextval.testkit.Sql.rows;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.testkit.Sql;
+
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -215,6 +217,22 @@ final class RangesIT {
 
         shop.migrate("SELECT setval('ids', 5000)");
         shop.apply(0);
+    }
+
+    @Test
+    void anOrderedSequenceOfTheClusterGivesRanges() throws Exception {
+        shop.migrate("CREATE TABLE orders (id bigserial)");
+        execute(shop.cluster, "CREATE SEQUENCE orders_id_seq CACHE 1000 ORDER");
+        long before = Sql.next(shop.cluster, Shop.ORDERS);
+
+        shop.apply(0);
+
+        shop.assertSeparate(Shop.ORDERS, eu, us);
+        assertThat(List.of(insert(eu), insert(us))).allMatch(id -> id > before);
+        assertThat(Sql.next(shop.cluster, Shop.ORDERS))
+                .isGreaterThan(Math.max(Shop.bounds(eu).last(), Shop.bounds(us).last()));
+        assertThat(Sql.rows(shop.cluster, "SELECT strictness FROM nextval.sequences"))
+                .containsExactly("ordered");
     }
 
     @Test
