@@ -56,6 +56,8 @@ import java.util.Set;
  * <p>Each sequence is created as LOADING, and its last statement ends that. So an interrupted load
  * leaves no sequence that issues numbers without its counters, keys and accounts.
  *
+ * <p>An ordered sequence is created as a strict one, and then altered; see {@link DumpedKinds}.
+ *
  * <p>Keys are read before accounts, so that every key in the dump has its account there. Those of a
  * sequence that is summarized are written after its accounts, see {@link KeyPages#followAccounts}.
  */
@@ -238,9 +240,8 @@ public final class ClusterDump {
         CreateSequence create;
         SequenceDefinition definition;
         try {
-            create =
-                    Definitions.withSecret(
-                            cluster, (CreateSequence) Parser.parseStored(sequence.item().create()));
+            CreateSequence shown = (CreateSequence) Parser.parseStored(sequence.item().create());
+            create = Definitions.withSecret(cluster, Definitions.withoutLeaderBlocks(shown));
             definition = create.options().resolve();
         } catch (SqlException e) {
             throw new IOException(

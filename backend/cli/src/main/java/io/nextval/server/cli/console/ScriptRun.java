@@ -2,6 +2,7 @@ package io.nextval.server.cli.console;
 
 import io.nextval.server.cli.backup.DumpMarks;
 import io.nextval.server.cli.backup.DumpedAccess;
+import io.nextval.server.cli.backup.DumpedKinds;
 import io.nextval.server.cli.backup.position.MarginRule;
 import io.nextval.server.cli.importing.script.lexer.Dialect;
 
@@ -43,6 +44,7 @@ public final class ScriptRun {
     private boolean ended;
     private boolean advised;
     private boolean countersSkip;
+    private boolean inDump;
 
     /**
      * Creates a run.
@@ -118,7 +120,13 @@ public final class ScriptRun {
         }
         long failedBefore = failed;
         try (BufferedReader text = Files.newBufferedReader(dump)) {
-            run(text, name, margins::raised);
+            inDump = true;
+            run(
+                    text,
+                    name,
+                    sql -> margins.raised(sql).stream().map(DumpedKinds::forScript).toList());
+        } finally {
+            inDump = false;
         }
         if (!margins.message().isEmpty()) {
             output.printError(margins.message());
@@ -255,7 +263,10 @@ public final class ScriptRun {
             success = outcome != MetaCommands.Outcome.FAILED;
         } else {
             commands.remember(sql);
-            success = session.run(sql, List.of(), "", where);
+            success =
+                    inDump && DumpedKinds.mayMakeOrdered(sql)
+                            ? session.runWithoutNotices(sql, where)
+                            : session.run(sql, List.of(), "", where);
         }
         done++;
         if (!success) {

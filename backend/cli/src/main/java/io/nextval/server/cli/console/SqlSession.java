@@ -116,6 +116,27 @@ public final class SqlSession implements AutoCloseable {
         return run(title.isEmpty() ? sql : "", where, run -> execute(run, sql, parameters, title));
     }
 
+    /** Runs a statement without rows, and prints its warnings, but not its notices. */
+    boolean runWithoutNotices(String sql, String where) {
+        return run(sql, where, run -> executeWithoutNotices(run, sql));
+    }
+
+    private void executeWithoutNotices(Run run, String sql) throws SQLException {
+        try (Statement statement = connection().createStatement()) {
+            run.statement = statement;
+            checkNotCancelled(run);
+            statement.execute(sql);
+            printTag(CommandTag.of(sql));
+            SQLWarning warning = statement.getWarnings();
+            for (; warning != null; warning = warning.getNextWarning()) {
+                if (!SqlState.SUCCESSFUL_COMPLETION.equals(warning.getSQLState())) {
+                    output.printError(SqlErrors.describe(warning));
+                }
+            }
+        }
+        run.statement = null;
+    }
+
     /**
      * Runs an internal query whose first columns are a schema and a name, and prints all rows in
      * that order, however many there are.

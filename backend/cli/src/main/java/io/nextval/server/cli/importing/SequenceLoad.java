@@ -128,7 +128,22 @@ final class SequenceLoad {
      * Creates the sequence, or advances an existing one to the source's position plus the margin.
      */
     Outcome bring(Connection cluster) throws SQLException {
-        return report(counters == null ? bringPlain(cluster) : bringCounters(cluster, counters));
+        Outcome outcome = counters == null ? bringPlain(cluster) : bringCounters(cluster, counters);
+        boolean getsKind = unfinished && definition.leaderBlocks() && !options.dryRun();
+        return report(getsKind ? makeOrdered(cluster, outcome) : outcome);
+    }
+
+    /** A sequence that is created as LOADING is strict, whatever its options say. */
+    private Outcome makeOrdered(Connection cluster, Outcome outcome) throws SQLException {
+        SequenceOptions ordered =
+                SequenceOptions.builder().cache(definition.cache()).ordered(true).build();
+        String alter = new AlterSequence(name, false, ordered, null).toSql();
+        Jdbc.execute(cluster, alter);
+        return Definitions.isOrdered(cluster, name)
+                ? outcome
+                : outcome.with(
+                        "it is strict instead of ordered, because not all nodes of the cluster have been upgraded; afterwards, run "
+                                + alter);
     }
 
     /** Replaces {@link #bring} for a sequence that the cluster has kept since the dump. */

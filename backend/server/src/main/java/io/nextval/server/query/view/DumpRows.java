@@ -14,7 +14,9 @@ import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.server.state.view.UserInfo;
 import io.nextval.sql.error.SqlState;
 import io.nextval.sql.model.QualifiedName;
+import io.nextval.sql.model.SequenceDefinition;
 import io.nextval.sql.model.SequenceOptions;
+import io.nextval.sql.statement.AlterSequence;
 import io.nextval.sql.statement.AlterSequenceOwner;
 import io.nextval.sql.statement.AlterSequenceQuota;
 import io.nextval.sql.statement.CommentOnSequence;
@@ -114,6 +116,9 @@ public final class DumpRows {
         SequenceInfo info = row.info().repaired();
         QualifiedName name = new QualifiedName(info.schema(), info.name());
         List<Statement> more = new ArrayList<>();
+        if (info.definition().leaderBlocks()) {
+            more.add(makeOrdered(name, info.definition()));
+        }
         List<Grant> grants = new ArrayList<>(info.grants());
         io.nextval.sql.statement.Grant.Target target =
                 new io.nextval.sql.statement.Grant.Sequences(List.of(name));
@@ -152,6 +157,21 @@ public final class DumpRows {
                 info.drawnLastHour(),
                 info.drawnLastDay(),
                 info.id());
+    }
+
+    /**
+     * In a dump, only this statement makes a sequence ordered, because earlier releases wrote the
+     * same options into the CREATE SEQUENCE of a strict one. It repeats START, since their loaders
+     * take any other ALTER SEQUENCE for the end of a sequence's statements.
+     */
+    private static Statement makeOrdered(QualifiedName name, SequenceDefinition definition) {
+        SequenceOptions options =
+                SequenceOptions.builder()
+                        .start(definition.start())
+                        .cache(definition.cache())
+                        .ordered(true)
+                        .build();
+        return new AlterSequence(name, false, options, null);
     }
 
     /**

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.nextval.server.cli.backup.Run;
 import io.nextval.testkit.Clusters;
 import io.nextval.testkit.Distribution;
 import io.nextval.testkit.NodeAddress;
@@ -24,13 +25,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.sql.Driver;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Upgrades the nodes from the previous release to this one while callers draw numbers. {@code
@@ -40,6 +45,13 @@ import java.util.stream.IntStream;
 @Tag("thorough")
 class UpgradeFaultIT {
     private static final List<String> SEQUENCES = List.of("orders", "bills", "tickets");
+
+    /** Created with {@link #CACHE_ORDER} during the upgrade, and after it. */
+    private static final List<String> LATER = List.of("during", "ids");
+
+    private static final String CACHE_ORDER = " CACHE 100 ORDER";
+    private static final String KINDS =
+            "SELECT name, strictness FROM nextval.sequences WHERE name IN ('tickets', 'during', 'ids') ORDER BY name";
     private static final int ANSWERS_BETWEEN_CHANGES = Size.of(100, 300);
     private static final int CALLERS = 6;
     private static final String CREATE_CODES =
@@ -52,10 +64,14 @@ class UpgradeFaultIT {
 
     private final long seed = Seed.next("upgrade");
     private final HistoryRecorder recorder =
-            new HistoryRecorder(seed, SEQUENCES.stream().map(SequenceRule::ascending).toList());
+            new HistoryRecorder(
+                    seed,
+                    Stream.concat(SEQUENCES.stream(), LATER.stream())
+                            .map(SequenceRule::ascending)
+                            .toList());
 
     @Test
-    void everyNodeIsUpgradedAndThenReplacesItsDisk() throws SQLException {
+    void everyNodeIsUpgradedAndThenReplacesItsDisk() throws Exception {
         Optional<Distribution> given = Distribution.released();
         assumeTrue(given.isPresent(), "no released version in -Dnextval.released");
         Distribution released = given.get();
@@ -64,9 +80,10 @@ class UpgradeFaultIT {
         List<NodeProcess> first = cluster.nodes();
         first.forEach(node -> cluster.install(released, node));
         cluster.restartAll();
-        for (String sequence : SEQUENCES) {
-            Sql.execute(cluster.url(), "CREATE SEQUENCE " + sequence);
-        }
+        Sql.execute(cluster.url(), "CREATE SEQUENCE orders");
+        Sql.execute(cluster.url(), "CREATE SEQUENCE bills");
+        Sql.execute(cluster.url(), "CREATE SEQUENCE tickets" + CACHE_ORDER);
+        assertCopiesOfTheOldClusterAreStrict(cluster.url());
         first.forEach(node -> recorder.plan(node.id() + " upgraded"));
         first.forEach(node -> recorder.plan(node.id() + " replaced"));
         recorder.plan("n1 went back");
@@ -86,6 +103,8 @@ class UpgradeFaultIT {
                                 recorder)) {
             change(cluster, first.get(0), latest, "upgraded", workload);
             change(cluster, first.get(1), latest, "upgraded", workload);
+            Sql.execute(cluster.url(first.subList(0, 1)), "CREATE SEQUENCE during" + CACHE_ORDER);
+            assertLoadsReportTheStrictKind(cluster.url(first.subList(0, 1)));
             change(cluster, first.get(0), released, "went back", workload);
             change(cluster, first.get(0), latest, "upgraded", workload);
             change(cluster, first.get(2), latest, "upgraded", workload);
@@ -97,13 +116,30 @@ class UpgradeFaultIT {
                     });
             assertThat(Sql.rows(url, NEXT_CODE)).containsExactly("2026-001");
             assertReplicasAgree(first);
-            assertThat(cluster.groupOf("orders")).isEqualTo(3);
-            Spread.setGroups(cluster, 2);
-            recorder.fired("slots moved", "orders is in group " + cluster.groupOf("orders"));
-            for (NodeProcess node : first) {
-                replace(cluster, node);
-                workload.awaitAnswers(ANSWERS_BETWEEN_CHANGES);
+            createOrdered(url);
+            try (Workload later = new Workload("later", url, LATER, 2, seed - 2, recorder);
+                    Workload olderLater =
+                            new Workload(
+                                    "released, later",
+                                    () -> driver.connect(url, new Properties()),
+                                    LATER,
+                                    2,
+                                    seed - 4,
+                                    recorder)) {
+                olderLater.awaitAnswers(ANSWERS_BETWEEN_CHANGES);
+                assertTheReleasedDumpKeepsEachKind(released, url);
+                assertThat(cluster.groupOf("orders")).isEqualTo(3);
+                Spread.setGroups(cluster, 2);
+                recorder.fired("slots moved", "orders is in group " + cluster.groupOf("orders"));
+                for (NodeProcess node : first) {
+                    replace(cluster, node);
+                    workload.awaitAnswers(ANSWERS_BETWEEN_CHANGES);
+                }
+                later.stop();
+                olderLater.stop();
+                assertNoErrors(later, olderLater);
             }
+            assertKinds(url);
             assertThat(Sql.rows(url, NEXT_CODE)).containsExactly("2026-002");
             workload.stop();
             older.stop();
@@ -140,6 +176,66 @@ class UpgradeFaultIT {
 
         assertThat(IntStream.rangeClosed(0, 6).map(n -> cluster.groupOf("s" + n)).distinct())
                 .hasSizeGreaterThan(1);
+    }
+
+    /** The groups record the new cluster version shortly after the last node has reported it. */
+    private static void createOrdered(String url) {
+        await().atMost(LIMIT)
+                .untilAsserted(
+                        () -> {
+                            Sql.execute(url, "DROP SEQUENCE IF EXISTS ids");
+                            Sql.execute(url, "CREATE SEQUENCE ids" + CACHE_ORDER);
+                            assertKinds(url);
+                        });
+    }
+
+    private static void assertKinds(String url) throws SQLException {
+        assertThat(Sql.rows(url, KINDS))
+                .containsExactly("during|strict", "ids|ordered", "tickets|strict");
+    }
+
+    /** The old nodes show {@code CACHE 100 ORDER} for the strict sequence. */
+    private static void assertCopiesOfTheOldClusterAreStrict(String url) throws SQLException {
+        String copy = "jdbc:nextval:mem:upgrade-import";
+        Run.of("import", "--from=" + url, "--to=" + copy, "--margin=0").done();
+        assertThat(Sql.rows(copy, KINDS)).containsExactly("tickets|strict");
+        assertThat(Run.of("dump", url).done().out())
+                .contains("tickets")
+                .doesNotContain(CACHE_ORDER);
+    }
+
+    private void assertLoadsReportTheStrictKind(String url) throws SQLException {
+        String source = "jdbc:nextval:mem:upgrade-source";
+        Path dump = clusters.newDirectory().resolve("dump.sql");
+        Sql.execute(source, "CREATE SEQUENCE loaded" + CACHE_ORDER);
+        Run.of("dump", source, "-o", dump.toString(), "--margin=0").done();
+
+        assertThat(Run.of("sql", url, "-f", dump.toString()).done().err())
+                .contains("\"public.loaded\" is ORDER: it is served in strict order");
+        Sql.execute(url, "DROP SEQUENCE loaded");
+        assertThat(Run.of("restore", url, "--dump=" + dump).done().out())
+                .contains(
+                        "strict instead of ordered", "ALTER SEQUENCE public.loaded" + CACHE_ORDER);
+    }
+
+    private void assertTheReleasedDumpKeepsEachKind(Distribution released, String url)
+            throws Exception {
+        Path dump = clusters.newDirectory().resolve("dump.sql");
+        long issued = Long.parseLong(Sql.rows(url, "SELECT last_value FROM ids").get(0));
+        run(released, "dump", url, "-o", dump.toString(), "--margin=0");
+
+        String copy = "jdbc:nextval:mem:upgrade-restore";
+        Run.of("restore", copy, "--dump=" + dump).done();
+        assertKinds(copy);
+        assertThat(Sql.next(copy, "ids")).isGreaterThan(issued);
+    }
+
+    private static void run(Distribution release, String... arguments) throws Exception {
+        List<String> command = new ArrayList<>(List.of(arguments));
+        command.add(0, release.directory().resolve("bin/nextval").toString());
+        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as(output).isZero();
     }
 
     /** Each node has loaded the state of the older version at another entry. */

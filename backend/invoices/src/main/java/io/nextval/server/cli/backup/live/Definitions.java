@@ -7,6 +7,7 @@ import io.nextval.sql.error.SqlState;
 import io.nextval.sql.model.QualifiedName;
 import io.nextval.sql.model.Secret;
 import io.nextval.sql.model.SequenceDefinition;
+import io.nextval.sql.model.Strictness;
 import io.nextval.sql.statement.CreateSequence;
 
 import org.jspecify.annotations.Nullable;
@@ -34,9 +35,11 @@ public final class Definitions {
         try (Statement statement = cluster.createStatement();
                 ResultSet row = statement.executeQuery("SHOW CREATE SEQUENCE " + name.toSql())) {
             row.next();
-            return withSecret(cluster, (CreateSequence) Parser.parseStored(row.getString(1)))
-                    .options()
-                    .resolve();
+            CreateSequence shown = (CreateSequence) Parser.parseStored(row.getString(1));
+            if (shown.options().leaderBlocks() && !isOrdered(cluster, shown.name())) {
+                shown = withoutLeaderBlocks(shown);
+            }
+            return withSecret(cluster, shown).options().resolve();
         } catch (SqlException e) {
             throw new SQLException(
                     "the node runs a newer version than this command: " + e.getMessage(),
@@ -48,6 +51,32 @@ public final class Definitions {
             }
             throw e;
         }
+    }
+
+    /**
+     * Whether a sequence is of the ordered kind. Its options do not tell, because a node of 0.9.0
+     * or earlier shows {@code CACHE n ORDER} for a strict one.
+     */
+    public static boolean isOrdered(Connection cluster, QualifiedName name) throws SQLException {
+        return Jdbc.hasRow(
+                cluster,
+                "SELECT 1 FROM nextval.sequences WHERE schema = ? AND name = ? AND strictness = ?",
+                name.schema(),
+                name.name(),
+                Strictness.ORDERED.toString());
+    }
+
+    /** Replaces {@code CACHE n ORDER} with the options of a strict sequence. */
+    public static CreateSequence withoutLeaderBlocks(CreateSequence create) {
+        return create.options().leaderBlocks() ? withCache(create, 1) : create;
+    }
+
+    /** The same statement with another CACHE. Its ORDER stays. */
+    public static CreateSequence withCache(CreateSequence create, long cache) {
+        return new CreateSequence(
+                create.name(),
+                create.ifNotExists(),
+                create.options().toBuilder().cache(cache).build());
     }
 
     /** Adds the secret that views leave out, if the sequence has one and the user owns it. */

@@ -1,5 +1,6 @@
 package io.nextval.server.cli.backup.position;
 
+import io.nextval.server.state.sequences.Sequence;
 import io.nextval.server.state.value.Grid;
 import io.nextval.sql.model.SequenceDefinition;
 import io.nextval.sql.statement.AdvanceCounters;
@@ -38,12 +39,24 @@ public record PositionRule(SequenceDefinition definition, CounterSettings settin
         return skip(known, isClosed(known.day()) ? 0 : margin);
     }
 
+    /** The most values that a leader or a driver takes as one block; 0 for a strict sequence. */
+    public long blockMax() {
+        return switch (definition.strictness()) {
+            case STRICT -> 0;
+            case ORDERED ->
+                    Math.min(
+                            definition.cache(),
+                            Math.abs(Sequence.BLOCK_DISTANCE_MAX / definition.increment()));
+            case CACHED -> definition.cache();
+        };
+    }
+
     /**
-     * Where a recovered sequence without counters continues. If drivers cache blocks, it also skips
-     * one block, which a single lost log entry may have reserved.
+     * Where a recovered sequence without counters continues. It also skips one block, which a
+     * single lost log entry may have reserved.
      */
     public Position recovered(long lastValue, boolean called) {
-        long block = definition.cache() > 1 && !definition.ordered() ? definition.cache() : 0;
+        long block = blockMax();
         long last = withinBounds(lastValue);
         return Position.of(definition, last, called || last != lastValue, sum(margin, block));
     }

@@ -138,7 +138,7 @@ record ContinuationRule(PositionRule rule, int today) {
                         ? (double) rule.settings().skip() + GAP_OF_NEW_COUNTER_MAX
                         : definition.accounts()
                                 ? GAP_WITH_ACCOUNTS_MAX
-                                : GAP_MAX + UNUSED_BLOCKS_MAX * (definition.cache() - 1.0);
+                                : GAP_MAX + UNUSED_BLOCKS_MAX * Math.max(0, rule.blockMax() - 1.0);
         BigInteger gap =
                 BigInteger.valueOf(document.number())
                         .subtract(BigInteger.valueOf(next))

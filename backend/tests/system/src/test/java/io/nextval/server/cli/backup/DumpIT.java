@@ -57,7 +57,7 @@ final class DumpIT {
                     "CREATE SEQUENCE set_back START 70",
                     "SELECT setval('set_back', 7, false)",
                     "CREATE SEQUENCE fast AS integer CACHE 50",
-                    "CREATE SEQUENCE fast_and_strict CACHE 50 ORDER",
+                    "CREATE SEQUENCE fast_and_ordered CACHE 50 ORDER",
                     "CREATE SEQUENCE \"\uFFFD\"",
                     "CREATE SEQUENCE \"😀\"");
 

@@ -37,7 +37,7 @@ import java.util.stream.Stream;
 @Timeout(300)
 @Tag("thorough")
 final class RecoverFaultIT {
-    private static final List<String> SEQUENCES = List.of("orders", "bills", "fast");
+    private static final List<String> SEQUENCES = List.of("orders", "bills", "fast", "ids");
 
     @RegisterExtension final Clusters clusters = new Clusters();
 
@@ -48,6 +48,7 @@ final class RecoverFaultIT {
                     List.of(
                             SequenceRule.ascending("orders"),
                             SequenceRule.ascending("bills"),
+                            SequenceRule.ascending("ids"),
                             new SequenceRule("fast", 0, 1, 1, false)));
 
     private TestCluster cluster() throws SQLException {
@@ -55,6 +56,7 @@ final class RecoverFaultIT {
         Sql.execute(cluster.url(), "CREATE SEQUENCE orders");
         Sql.execute(cluster.url(), "CREATE SEQUENCE bills");
         Sql.execute(cluster.url(), "CREATE SEQUENCE fast CACHE 50");
+        Sql.execute(cluster.url(), "CREATE SEQUENCE ids CACHE 1000 ORDER");
         return cluster;
     }
 
@@ -107,13 +109,16 @@ final class RecoverFaultIT {
                 .until(() -> node.log().contains(" ready: "));
     }
 
-    private void assertGoesOn(NodeProcess node) {
+    private void assertGoesOn(NodeProcess node) throws SQLException {
         String url = "jdbc:nextval://" + node.address().client() + "/public";
         try (Workload load = new Workload("later", url, SEQUENCES, 16, seed + 100, recorder)) {
             load.awaitAnswers(Size.of(400, 2_000));
             load.stop();
             assertThat(load.exceptions()).isEmpty();
         }
+        assertThat(Sql.rows(url, "SELECT name, strictness FROM nextval.sequences"))
+                .containsExactlyInAnyOrder(
+                        "orders|strict", "bills|strict", "fast|cached", "ids|ordered");
         Report report = HistoryChecker.check(recorder.history());
         assertThat(report.counts().keySet())
                 .as(report.toString())
