@@ -28,13 +28,13 @@ final class Background {
                                 task.call();
                                 due += period.toNanos();
                             }
-                            return null;
+                            return true;
                         }));
     }
 
     /** Runs the tasks at once, and waits for them. */
-    void runAll(List<Callable<Void>> once) throws Exception {
-        for (Future<Void> task : threads.invokeAll(once)) {
+    void runAll(List<Callable<Boolean>> once) throws Exception {
+        for (Future<Boolean> task : threads.invokeAll(once)) {
             task.get();
         }
     }

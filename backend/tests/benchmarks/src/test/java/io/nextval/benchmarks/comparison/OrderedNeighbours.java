@@ -129,7 +129,7 @@ record OrderedNeighbours(Ordered section, Postgres postgres) {
                     SETTLED_PERIOD,
                     () -> {
                         Features.expect("settled()", List.of("1"), settled.run());
-                        return null;
+                        return true;
                     });
         };
     }
@@ -245,7 +245,7 @@ record OrderedNeighbours(Ordered section, Postgres postgres) {
                 Nextval.sequences(section.nextval.url(), names, kind.options, false);
         int share = names.size() / QUIET_CALLERS;
         List<Callable<Long>> draws = new ArrayList<>();
-        List<Callable<Void>> firstDraws = new ArrayList<>();
+        List<Callable<Boolean>> firstDraws = new ArrayList<>();
         for (int i = 0; i < QUIET_CALLERS; i++) {
             Caller caller = connect.call();
             background.atStop(caller::close);
@@ -258,7 +258,7 @@ record OrderedNeighbours(Ordered section, Postgres postgres) {
                         while (calls.get() < share) {
                             Features.expect("the first number", 1L, draw.call());
                         }
-                        return null;
+                        return true;
                     });
         }
         background.atStop(() -> section.nextval.drop(names));
