@@ -155,7 +155,7 @@ class CreationBatchIT {
         assertThat(warnings).hasSize(5);
         assertThat(warnings.get(0)).contains("\"s000\" already exists, skipping");
         assertThat(warnings.get(1)).contains("had reached 1");
-        assertThat(warnings.get(4)).contains("\"o\" is ORDER");
+        assertThat(warnings.get(4)).contains("\"o\" is served from the leader's memory");
         connection.createStatement().execute("BEGIN");
         statement.addBatch("CREATE SEQUENCE q");
         statement.addBatch("CREATE SEQUENCE r");

@@ -25,8 +25,8 @@ import java.util.List;
 
 /** A sequence with {@code CACHE n ORDER} that two PostgreSQL databases share. */
 @Timeout(120)
-final class OrderedSequenceIT {
-    private static final String CLUSTER = "mem:OrderedSequenceIT";
+final class OrderedShardsIT {
+    private static final String CLUSTER = "mem:OrderedShardsIT";
     private static final String CREATE = "CREATE SEQUENCE orders CACHE 1000 ORDER";
     private static final String DRAW = "SELECT nextval('orders')";
 
