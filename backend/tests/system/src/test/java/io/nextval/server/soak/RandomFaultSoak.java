@@ -35,6 +35,8 @@ class RandomFaultSoak {
     /** A shorter run has the heavy faults only on request. */
     static final Duration HEAVY_RUN_MIN = Duration.ofMinutes(5);
 
+    private static final Situation STALE_LEADER = new Situation(List.of(FaultKind.STALE_LEADER));
+
     @RegisterExtension final Clusters clusters = new Clusters();
 
     /** Every wait of the harness has a limit of its own; the run's length is the user's choice. */
@@ -55,6 +57,9 @@ class RandomFaultSoak {
         situations("faults.kinds").stream()
                 .filter(each -> !always().containsAll(each.faults()))
                 .forEach(named::add);
+        if (opensWithAStaleLeader()) {
+            named.add(STALE_LEADER);
+        }
         SoakReport report =
                 new SoakReport(
                         seed, scale, equipment, always(), named, run(seed, scale, time, equipment));
@@ -83,8 +88,7 @@ class RandomFaultSoak {
                         .filter(kind -> equipment.includes(kind.needs()))
                         .filter(kind -> always().stream().allMatch(kind::combinesWith))
                         .toList();
-        List<Integer> sizes =
-                setting("faults.nodes", "3,5,1").stream().map(Integer::valueOf).toList();
+        List<Integer> sizes = sizes();
         List<Situation> situations = situations("faults.situations");
         sizes.forEach(size -> Situation.requireDealable(situations, size, scale));
         long cycles = 1 + time.minusNanos(1).dividedBy(CYCLE_MAX);
@@ -95,8 +99,18 @@ class RandomFaultSoak {
             int size = sizes.get(i % sizes.size());
             Duration part = time.multipliedBy(share(size)).dividedBy(shares * cycles);
             Deck deck = new Deck(kinds, size, scale, seeds.nextLong());
+            boolean opens = i == 0 && opensWithAStaleLeader();
             Consumer<Schedule> episodes =
-                    situations.isEmpty() ? all -> all.runFor(part) : all -> all.runEach(situations);
+                    all -> {
+                        if (opens) {
+                            all.runUntilFired(STALE_LEADER);
+                        }
+                        if (situations.isEmpty()) {
+                            all.runFor(part);
+                        } else {
+                            all.runEach(situations);
+                        }
+                    };
             try (Testbed bed = new Testbed(clusters, size, equipment)) {
                 System.out.println("cluster of " + size + " in " + bed.directory());
                 rounds.add(
@@ -108,6 +122,19 @@ class RandomFaultSoak {
             }
         }
         return rounds;
+    }
+
+    private static List<Integer> sizes() {
+        return setting("faults.nodes", "3,5,1").stream().map(Integer::valueOf).toList();
+    }
+
+    /**
+     * No other fault reliably shows a missing term check, so even the shortest run has this one.
+     */
+    private static boolean opensWithAStaleLeader() {
+        return situations("faults.kinds").isEmpty()
+                && situations("faults.situations").isEmpty()
+                && sizes().get(0) >= FaultKind.STALE_LEADER.nodesMin();
     }
 
     /** Few faults apply to a single node. */

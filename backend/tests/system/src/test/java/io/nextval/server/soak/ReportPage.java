@@ -55,7 +55,10 @@ final class ReportPage {
                     "<tr><td>%s<td>%d<td>%s",
                     kind.label(), report.count(kind, true), report.remark(kind));
         }
-        add("</table>");
+        add("</table><h2>Lost values</h2><p>The %s.</p>", LostValues.CAPTION);
+        add("<table><tr><th>%s", String.join("<th>", LostValues.COLUMNS));
+        report.lost().rows().forEach(row -> add("<tr><td>%s", String.join("<td>", row)));
+        add("</table><p>%s</p>", report.elections());
     }
 
     private void round(Round round) {

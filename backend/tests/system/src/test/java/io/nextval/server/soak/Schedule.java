@@ -78,6 +78,13 @@ final class Schedule {
             long recoveredNanos,
             Optional<String> evidence) {}
 
+    /**
+     * An episode on the time line. It begins where the previous one ends.
+     *
+     * @param untilNanos when the cluster was whole again, and had answered for every sequence
+     */
+    record Period(long untilNanos, List<Event> faults) {}
+
     private record Active(FaultKind kind, Injection injection, long fromNanos) {}
 
     private final Testbed bed;
@@ -86,6 +93,7 @@ final class Schedule {
     private final List<String> busySequences;
     private final List<Event> events = new ArrayList<>();
     private final List<Set<FaultKind>> fired = new ArrayList<>();
+    private final List<Period> periods = new ArrayList<>();
     private final List<Active> constant = new ArrayList<>();
     private volatile long burstUntilNanos = System.nanoTime();
 
@@ -99,7 +107,7 @@ final class Schedule {
     static Duration silenceMax(String sequence) {
         return switch (sequence) {
             case Load.DDL -> DDL_SILENCE_MAX;
-            case Load.RENAMED -> RENAMED_SILENCE_MAX;
+            case Load.RENAMED, Load.RENAMED_ORDERED -> RENAMED_SILENCE_MAX;
             default ->
                     sequence.startsWith(ForwardedLoad.PREFIX) ? FORWARDED_SILENCE_MAX : SILENCE_MAX;
         };
@@ -154,6 +162,11 @@ final class Schedule {
         return List.copyOf(fired);
     }
 
+    /** The episodes until now, including one that has failed. */
+    List<Period> periods() {
+        return List.copyOf(periods);
+    }
+
     /** Runs random episodes until the time is over. */
     void runFor(Duration time) {
         long begin = System.nanoTime();
@@ -162,15 +175,29 @@ final class Schedule {
         } while (System.nanoTime() - begin < time.toNanos());
     }
 
-    /** Repeats each situation until all its faults have fired together, within a limit. */
+    /** Runs the situations in order, with as many victims as the quorum allows. */
     void runEach(List<Situation> situations) {
         bed.victims().hitAsManyAsTheQuorumAllows();
-        for (Situation situation : situations) {
-            for (int attempt = 0; attempt < SoakReport.MISSES_MAX; attempt++) {
-                if (run(deck.deal(situation)).containsAll(situation.faults())) {
-                    break;
-                }
+        situations.forEach(this::runUntilFired);
+    }
+
+    /** Repeats a situation until all its faults have fired together, within a limit. */
+    void runUntilFired(Situation situation) {
+        for (int attempt = 0; attempt < SoakReport.MISSES_MAX; attempt++) {
+            if (run(deck.deal(situation)).containsAll(situation.faults())) {
+                break;
             }
+        }
+    }
+
+    private Set<FaultKind> run(Deck.Episode episode) {
+        int first = events.size();
+        try {
+            return injectAndRepair(episode);
+        } finally {
+            periods.add(
+                    new Period(
+                            System.nanoTime(), List.copyOf(events.subList(first, events.size()))));
         }
     }
 
@@ -178,7 +205,7 @@ final class Schedule {
      * Returns the faults that have fired. Throws if a node ends without a cause, or the cluster
      * does not recover.
      */
-    private Set<FaultKind> run(Deck.Episode episode) {
+    private Set<FaultKind> injectAndRepair(Deck.Episode episode) {
         List<Active> active = new ArrayList<>();
         Map<FaultKind, Long> repaired = new EnumMap<>(FaultKind.class);
         Map<FaultKind, String> evidence = new EnumMap<>(FaultKind.class);

@@ -67,7 +67,13 @@ final class SituationTest {
     void aRunFailsUnlessWhatItNamesHasFiredInOneEpisode(String named, Report.Verdict verdict) {
         Report held =
                 new Report(
-                        1, Map.of(Outcome.DEFINITE, 1L), Map.of(), List.of(), List.of(), List.of());
+                        1,
+                        Map.of(Outcome.DEFINITE, 1L),
+                        Map.of(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of());
         Round round =
                 new Round(
                         3,
@@ -80,6 +86,8 @@ final class SituationTest {
                         List.of(Set.of(FaultKind.KILL, FaultKind.PAUSE), Set.of(FaultKind.JOIN)),
                         Tally.NONE,
                         Tally.NONE,
+                        List.of(),
+                        new LostValues(List.of()),
                         List.of(),
                         held);
 

@@ -11,6 +11,8 @@ import io.nextval.testkit.history.Outcome;
 import io.nextval.testkit.history.Report;
 import io.nextval.testkit.history.Silence;
 
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -117,7 +119,7 @@ record SoakReport(
     }
 
     String headline() {
-        return "verdict %s, seed %d: %d s under faults, %d answers, longest silence %.1f s (bound %d s), of the renamed sequence %.1f s (bound %d s), of DDL %.1f s (bound %d s)"
+        return "verdict %s, seed %d: %d s under faults, %d answers, longest silence %.1f s (bound %d s), of the renamed sequences %.1f s (bound %d s), of DDL %.1f s (bound %d s)"
                         .formatted(
                                 verdict(),
                                 seed,
@@ -129,7 +131,8 @@ record SoakReport(
                                         .sum(),
                                 longestSeconds(SoakReport::isOrdinary),
                                 Schedule.SILENCE_MAX.toSeconds(),
-                                longestSeconds(Load.RENAMED::equals),
+                                longestSeconds(
+                                        Set.of(Load.RENAMED, Load.RENAMED_ORDERED)::contains),
                                 Schedule.RENAMED_SILENCE_MAX.toSeconds(),
                                 longestSeconds(Load.DDL::equals),
                                 Schedule.DDL_SILENCE_MAX.toSeconds())
@@ -163,6 +166,20 @@ record SoakReport(
                         rounds.stream().map(Round::renames).reduce(Tally.NONE, Tally::plus));
     }
 
+    LostValues lost() {
+        return rounds.stream().map(Round::lost).reduce(new LostValues(List.of()), LostValues::plus);
+    }
+
+    /** Tells a gap that a starved leader has left from one that an orderly change has left. */
+    String elections() {
+        List<Instant> times =
+                rounds.stream()
+                        .flatMap(round -> round.unprovokedElections().stream())
+                        .map(time -> time.truncatedTo(ChronoUnit.MILLIS))
+                        .toList();
+        return "elections without a fault or a handover: " + (times.isEmpty() ? "none" : times);
+    }
+
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder(headline()).append('\n');
@@ -174,6 +191,7 @@ record SoakReport(
                                     .stripTrailing())
                     .append('\n');
         }
+        text.append(lost()).append(elections()).append('\n');
         rounds.forEach(
                 round ->
                         text.append("cluster of ")

@@ -34,8 +34,8 @@ final class GapCheck {
         Arrays.sort(this.unanswered, Comparator.comparingLong(Operation::invokeNanos));
     }
 
-    void run() {
-        int[] firstAnswers = firstAnswersFromEachOn();
+    void run(Skips skips) {
+        int[] firstAnswers = firstAnswersFromEachOn(sorted);
         long expected = 0;
         long missing = 0;
         long takers = 0;
@@ -43,7 +43,7 @@ final class GapCheck {
         for (int i = 0; i < sorted.size(); i++) {
             Request above = sorted.get(i);
             if (above.firstPosition() > expected) {
-                missing += above.firstPosition() - expected;
+                missing += skips.unexplained(expected, above.firstPosition() - 1);
                 Request firstAnswer = sorted.get(firstAnswers[i]);
                 long deadline = firstAnswer.answerNanos();
                 while (next < unanswered.length && unanswered[next].invokeNanos() <= deadline) {
@@ -59,7 +59,7 @@ final class GapCheck {
     }
 
     /** For each request, the index of the earliest answered one among it and those after it. */
-    private int[] firstAnswersFromEachOn() {
+    static int[] firstAnswersFromEachOn(List<Request> sorted) {
         int[] indexes = new int[sorted.size()];
         for (int i = indexes.length - 1; i >= 0; i--) {
             boolean earliest =

@@ -21,6 +21,7 @@ public final class HistoryChecker {
     private final History history;
     private final Findings findings = new Findings();
     private final Map<String, Map<Long, Epoch>> sequences = new LinkedHashMap<>();
+    private final List<Gap> gaps = new ArrayList<>();
 
     private HistoryChecker(History history) {
         this.history = history;
@@ -59,7 +60,8 @@ public final class HistoryChecker {
                 findings.counts(),
                 findings.kept(),
                 history.faults(),
-                silences);
+                silences,
+                gaps);
     }
 
     private void sort(Operation operation) {
@@ -93,16 +95,36 @@ public final class HistoryChecker {
     }
 
     private void checkSequence(String sequence, Map<Long, Epoch> epochs) {
-        List<Request> strict = new ArrayList<>();
+        List<Request> inOrder = new ArrayList<>();
         for (Epoch epoch : epochs.values()) {
             epoch.answered.sort(Comparator.comparingLong(Request::firstPosition));
             UniqueCheck.run(epoch.rule, epoch.answered, findings);
-            if (epoch.rule.strict()) {
-                new GapCheck(epoch.rule, epoch.answered, epoch.unanswered, findings).run();
-                strict.addAll(epoch.answered);
+            if (epoch.rule.inOrder()) {
+                checkGapsAndPositions(epoch);
+                inOrder.addAll(epoch.answered);
             }
         }
-        OrderCheck.run(sequence, strict, findings);
+        OrderCheck.run(sequence, inOrder, findings);
+    }
+
+    private void checkGapsAndPositions(Epoch epoch) {
+        SequenceRule rule = epoch.rule;
+        List<Position> positions =
+                history.positions().stream()
+                        .filter(
+                                each ->
+                                        rule.epoch() == 0
+                                                && each.sequence().equals(rule.sequence()))
+                        .toList();
+        PositionCheck.run(rule, epoch.answered, positions, findings);
+        Skips skips = new Skips(rule, positions);
+        if (rule.block() == 0) {
+            new GapCheck(rule, epoch.answered, epoch.unanswered, findings).run(skips);
+        } else {
+            gaps.addAll(
+                    new LossCheck(rule, history.failures(), findings)
+                            .run(epoch.answered, epoch.unanswered, skips));
+        }
     }
 
     private Map<Outcome, Long> outcomes() {

@@ -20,6 +20,7 @@ public final class HistoryRecorder {
     private final List<SequenceRule> rules;
     private final Map<String, Fault> faults = new LinkedHashMap<>();
     private final List<HealthySpan> healthy = new ArrayList<>();
+    private final List<Position> positions = new ArrayList<>();
     private final ConcurrentLinkedQueue<List<Operation>> buffers = new ConcurrentLinkedQueue<>();
     private final ThreadLocal<List<Operation>> buffer = ThreadLocal.withInitial(this::newBuffer);
     private final LongAdder answers = new LongAdder();
@@ -38,6 +39,11 @@ public final class HistoryRecorder {
     /** Starts a try of the request that the ticket names. */
     public Call invoke(String sequence, long count, @Nullable String ticket) {
         return new Call(sequence, count, ticket, System.nanoTime());
+    }
+
+    /** Records a read or an advance that has returned. */
+    public synchronized void add(Position position) {
+        positions.add(position);
     }
 
     /** Announces a fault. Unless it {@link #fired}, the verdict will be unknown. */
@@ -75,7 +81,14 @@ public final class HistoryRecorder {
                 operations.addAll(each);
             }
         }
-        return new History(seed, rules, operations, List.copyOf(faults.values()), healthy);
+        return new History(
+                seed,
+                rules,
+                operations,
+                List.copyOf(faults.values()),
+                healthy,
+                positions,
+                Failures.NONE);
     }
 
     private List<Operation> newBuffer() {

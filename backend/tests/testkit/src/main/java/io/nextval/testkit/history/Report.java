@@ -9,6 +9,7 @@ import java.util.Map;
  *
  * @param silences the longest of each sequence, and all that exceed {@link Silence#NOTABLE} or
  *     their bound
+ * @param gaps all those of ordered sequences, whether or not they are violations
  */
 public record Report(
         long seed,
@@ -16,13 +17,15 @@ public record Report(
         Map<Violation.Kind, Long> counts,
         List<Violation> violations,
         List<Fault> faults,
-        List<Silence> silences) {
+        List<Silence> silences,
+        List<Gap> gaps) {
     public Report {
         outcomes = Map.copyOf(outcomes);
         counts = Map.copyOf(counts);
         violations = List.copyOf(violations);
         faults = List.copyOf(faults);
         silences = List.copyOf(silences);
+        gaps = List.copyOf(gaps);
     }
 
     /** The three verdicts. */

@@ -12,9 +12,9 @@ public record Violation(Kind kind, String text, List<Operation> operations) {
     public enum Kind {
         /** A value was handed out twice. */
         DUPLICATE,
-        /** A later call got an earlier value. */
+        /** A later call got an earlier value, or a read did not show the last one. */
         ORDER,
-        /** A value was skipped and no unanswered call can have taken it. */
+        /** A value is missing that no unanswered call or failed leader can have taken. */
         GAP,
         /** A value that the sequence cannot produce. */
         STRAY,

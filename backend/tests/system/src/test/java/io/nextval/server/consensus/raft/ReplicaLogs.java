@@ -19,6 +19,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.stream.LongStream;
 
 /** Direct access to the log of a replica in this JVM. */
@@ -59,6 +60,11 @@ public final class ReplicaLogs {
                 RatisInternals.notifyAppenders(division);
             }
         }
+    }
+
+    /** The id of a group in the messages between the nodes. */
+    public static UUID raftId(UUID cluster, int group) {
+        return RaftNode.groupId(cluster, group).getUuid();
     }
 
     /** Whether the replica has a durable snapshot that reaches this index. */

@@ -41,7 +41,8 @@ public enum FaultKind {
     GROUP_OUTAGE(NONE),
     CALLER_SURGE(NONE),
     DEATH_DURING_REPLAY(NONE),
-    LEADER_TRANSFER(NONE);
+    LEADER_TRANSFER(NONE),
+    STALE_LEADER(NONE);
 
     private final Equipment needs;
 
@@ -72,6 +73,7 @@ public enum FaultKind {
             case REPLACE -> MembershipFaults.replace(bed, random);
             case MOVE_SLOTS -> TransferFaults.moveSlots(bed, random);
             case LEADER_TRANSFER -> LeaderTransfers.inject(bed, random);
+            case STALE_LEADER -> StaleLeader.inject(bed);
             case RENAME -> TransferFaults.rename(bed, random);
             case AT_A_MESSAGE -> TriggeredFaults.duringSuccession(bed, random);
             case COPIED_CLIENT -> CopiedClient.inject(bed, random);
@@ -94,6 +96,21 @@ public enum FaultKind {
     /** Such a fault harms no node, and recovers last of all. */
     public boolean transfers() {
         return this == MOVE_SLOTS || this == RENAME;
+    }
+
+    /** Whether a leader may fail because of it, and lose its blocks. The others are orderly. */
+    public boolean mayFailALeader() {
+        return switch (this) {
+            case ROLLING_RESTART,
+                    JOIN,
+                    REMOVE,
+                    MOVE_SLOTS,
+                    RENAME,
+                    LEADER_TRANSFER,
+                    COPIED_CLIENT ->
+                    false;
+            default -> true;
+        };
     }
 
     /** Such a fault triggers one of the guards around replication, and runs only on request. */
@@ -142,7 +159,8 @@ public enum FaultKind {
                     AT_A_MESSAGE,
                     CORRUPTED_REPLICA,
                     DEATH_DURING_REPLAY,
-                    LEADER_TRANSFER ->
+                    LEADER_TRANSFER,
+                    STALE_LEADER ->
                     3;
             case SYMMETRIC_PARTITION, ONE_WAY_PARTITION, SLOW_LINKS, POWER_LOSS_ON_SOME, REMOVE ->
                     2;
@@ -159,7 +177,7 @@ public enum FaultKind {
             return false;
         }
         return switch (this) {
-            case AT_A_MESSAGE, DEATH_DURING_REPLAY, LEADER_TRANSFER ->
+            case AT_A_MESSAGE, DEATH_DURING_REPLAY, LEADER_TRANSFER, STALE_LEADER ->
                     first.leavesAllNodesHealthy();
             case SNAPSHOT_INSTALLATION, POWER_LOSS_ON_ALL ->
                     first.leavesAllNodesHealthy() || first.isPartition();

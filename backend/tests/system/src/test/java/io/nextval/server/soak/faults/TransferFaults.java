@@ -139,6 +139,7 @@ final class TransferFaults {
                         seeds.nextLong(),
                         (connection, random) -> {
                             sequence.rename(connection, random);
+                            bed.renamedOrdered().rename(connection, random);
                             Patience.hold(random.nextInt(RENAME_PAUSE_MILLIS_MAX));
                         });
         return Optional.of(

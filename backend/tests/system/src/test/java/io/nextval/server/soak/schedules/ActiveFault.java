@@ -19,6 +19,8 @@ final class ActiveFault {
     private volatile String victim = "";
     private volatile String description = "";
     private volatile String apart = "";
+    private volatile long cutNanos = Long.MAX_VALUE;
+    private long repairedNanos = Long.MAX_VALUE;
     private Runnable revive = () -> {};
 
     ActiveFault(LocalCluster cluster, Plan.Point point, long seed) {
@@ -29,6 +31,7 @@ final class ActiveFault {
 
     /** The first step. */
     void cut(String sender, String receiver) {
+        cutNanos = System.nanoTime();
         victim = point.fault().name().endsWith("SENDER") ? sender : receiver;
         description = point + ", from " + sender + " to " + receiver;
         BiPredicate<String, String> between =
@@ -59,6 +62,7 @@ final class ActiveFault {
         if (kills() && node.running().isPresent()) {
             node.stop();
             repair(); // of the links, so that the other nodes find the port closed
+            repairedNanos = Long.MAX_VALUE;
             revive = node::start;
         } else if (point.fault().name().startsWith("PAUSE")) {
             revive = node.pause();
@@ -73,8 +77,14 @@ final class ActiveFault {
     void repair() {
         revive.run();
         reconnect.run();
+        repairedNanos = Math.min(repairedNanos, System.nanoTime());
         revive = () -> {};
         reconnect = () -> {};
+    }
+
+    /** Whether the fault was in effect at some time between these two. */
+    boolean overlaps(long fromNanos, long untilNanos) {
+        return cutNanos <= untilNanos && repairedNanos >= fromNanos;
     }
 
     @Override

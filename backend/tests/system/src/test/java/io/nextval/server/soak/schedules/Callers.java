@@ -10,6 +10,7 @@ import io.nextval.server.soak.testbed.Patience;
 import io.nextval.server.state.Requests;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.value.Slots;
+import io.nextval.sql.model.SequenceDefinition;
 import io.nextval.testkit.history.HistoryRecorder;
 import io.nextval.testkit.history.Range;
 import io.nextval.wire.Ticket;
@@ -49,14 +50,7 @@ final class Callers implements AutoCloseable {
         this.cluster = cluster;
         this.history = history;
         insist(new AdoptSlotsCommand(0, Slots.COUNT - 1));
-        insist(
-                new CreateSequenceCommand(
-                        new Ticket(register(), 1, 1),
-                        "public",
-                        SEQUENCE,
-                        Requests.bounded(1, 1, 1, Long.MAX_VALUE, false),
-                        false,
-                        0));
+        create(SEQUENCE, Requests.bounded(1, 1, 1, Long.MAX_VALUE, false));
         for (int i = 0; i < CALLERS; i++) {
             long registration = register();
             threads.add(Patience.inBackground(() -> draw(registration)));
@@ -68,12 +62,22 @@ final class Callers implements AutoCloseable {
         paused = pause;
     }
 
-    private long register() {
+    boolean isPaused() {
+        return paused;
+    }
+
+    void create(String sequence, SequenceDefinition definition) {
+        insist(
+                new CreateSequenceCommand(
+                        new Ticket(register(), 1, 1), "public", sequence, definition, false, 0));
+    }
+
+    long register() {
         return ((Answer.Registered) insist(new RegisterClientCommand(0, UUID.randomUUID())))
                 .registration();
     }
 
-    private Answer insist(Command command) {
+    Answer insist(Command command) {
         List<Answer> answers = new ArrayList<>();
         if (!Patience.within(SETUP_LIMIT, () -> attempt(command).map(answers::add).orElse(false))) {
             throw new AssertionError("no answer to " + command + " from " + cluster);

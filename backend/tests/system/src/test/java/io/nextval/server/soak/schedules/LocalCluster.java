@@ -41,6 +41,7 @@ final class LocalCluster implements AutoCloseable {
     private final Map<List<String>, Link> links = new HashMap<>();
     private final List<String> failures = new CopyOnWriteArrayList<>();
     private final ScheduledExecutorService controllers;
+    private final UUID raftId;
     private volatile Layout layout;
 
     /** The latest change of the configuration and its outcome, for the report of a failure. */
@@ -54,6 +55,7 @@ final class LocalCluster implements AutoCloseable {
     LocalCluster(Path directory, List<Integer> ports, Layout first, boolean guarded) {
         layout = first;
         UUID cluster = UUID.randomUUID();
+        raftId = ReplicaLogs.raftId(cluster, LocalNode.GROUP);
         for (int from = 1; from <= ports.size(); from++) {
             Map<String, HostPort> addresses = new TreeMap<>();
             for (int to = 1; to <= ports.size(); to++) {
@@ -125,6 +127,11 @@ final class LocalCluster implements AutoCloseable {
 
     Wire wire() {
         return wire;
+    }
+
+    /** The id of the group in the nodes' messages. */
+    UUID raftId() {
+        return raftId;
     }
 
     /** The ids of all nodes that may ever run. */

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * any thread may use it.
  */
 final class LocalNode {
-    private static final int GROUP = 1;
+    static final int GROUP = 1;
 
     /** A node that is running. */
     record Running(String id, RaftNode raft, GroupReplica replica) {}

@@ -68,6 +68,7 @@ final class Operator {
                             this::transfer;
                     case LEARNER_ENTRY, VOTER_ENTRY -> full ? this::remove : this::join;
                     case SNAPSHOT_CHUNK -> leaveBehind();
+                    case TERM_CHECK, TERM_CONFIRMATION -> () -> {}; // the callers cause them
                 };
         operation.run();
     }

@@ -4,6 +4,8 @@ import static io.nextval.server.soak.wire.MessageKind.FIRST_ENTRY_OF_TERM;
 import static io.nextval.server.soak.wire.MessageKind.LEADERSHIP_TRANSFER;
 import static io.nextval.server.soak.wire.MessageKind.LEARNER_ENTRY;
 import static io.nextval.server.soak.wire.MessageKind.SNAPSHOT_CHUNK;
+import static io.nextval.server.soak.wire.MessageKind.TERM_CHECK;
+import static io.nextval.server.soak.wire.MessageKind.TERM_CONFIRMATION;
 import static io.nextval.server.soak.wire.MessageKind.VOTE;
 import static io.nextval.server.soak.wire.MessageKind.VOTER_ENTRY;
 import static io.nextval.server.soak.wire.MessageKind.VOTE_REQUEST;
@@ -35,9 +37,15 @@ record Plan(
     /** What happens to the cluster, at which sizes, and which messages that causes first. */
     enum Operation {
         ELECTION(List.of(3, 4, 5), VOTE_REQUEST, VOTE, FIRST_ENTRY_OF_TERM),
-        TRANSFER(List.of(3, 4, 5), LEADERSHIP_TRANSFER, VOTE),
-        JOIN(List.of(2, 3, 3, 4), VOTER_ENTRY, VOTER_ENTRY, VOTER_ENTRY, LEARNER_ENTRY),
-        REMOVAL(List.of(3, 4, 4, 5), VOTER_ENTRY, VOTER_ENTRY, VOTER_ENTRY, LEARNER_ENTRY),
+        TRANSFER(List.of(3, 4, 5), LEADERSHIP_TRANSFER, VOTE, TERM_CONFIRMATION),
+        JOIN(List.of(2, 3, 3, 4), VOTER_ENTRY, VOTER_ENTRY, VOTER_ENTRY, LEARNER_ENTRY, TERM_CHECK),
+        REMOVAL(
+                List.of(3, 4, 4, 5),
+                VOTER_ENTRY,
+                VOTER_ENTRY,
+                VOTER_ENTRY,
+                LEARNER_ENTRY,
+                TERM_CONFIRMATION),
         SET_REPLICAS(List.of(5), VOTER_ENTRY),
         VOTER_REPLACEMENT(List.of(4), VOTER_ENTRY),
         SNAPSHOT_INSTALLATION(List.of(3, 4), SNAPSHOT_CHUNK),
@@ -136,10 +144,17 @@ record Plan(
                     VOTER_ENTRY,
                     VOTER_ENTRY,
                     LEARNER_ENTRY,
-                    LEADERSHIP_TRANSFER);
+                    LEADERSHIP_TRANSFER,
+                    TERM_CHECK,
+                    TERM_CONFIRMATION);
 
     /** Less than an election timeout, about two, and about three. */
     private static final List<Integer> HOLD_MILLIS = List.of(200, 900, 900, 1_400);
+
+    /**
+     * Each draw causes one, so a higher count is needed to reach the later steps of an operation.
+     */
+    private static final int TERM_CHECKS_MAX = 12;
 
     static Plan of(long seed) {
         Random random = new Random(new SplittableRandom(seed).nextLong());
@@ -157,7 +172,8 @@ record Plan(
                 operation,
                 pick(operation.sizes, random),
                 points,
-                random.nextBoolean(),
+                random.nextBoolean()
+                        && points.stream().noneMatch(point -> needsDraws(point.message())),
                 pick(List.of(0, 2, 4, 8), random),
                 operation == Operation.ISOLATION || random.nextInt(3) == 0);
     }
@@ -172,12 +188,18 @@ record Plan(
                         random);
         return new Point(
                 message,
-                pick(List.of(1, 1, 1, 1, 2, 3), random),
+                needsDraws(message)
+                        ? 1 + random.nextInt(TERM_CHECKS_MAX)
+                        : pick(List.of(1, 1, 1, 1, 2, 3), random),
                 random.nextInt(3) == 0,
                 fault,
                 pick(HOLD_MILLIS, random),
                 random.nextInt(4) == 0,
                 random.nextInt(4) != 0);
+    }
+
+    private static boolean needsDraws(MessageKind message) {
+        return message == TERM_CHECK || message == TERM_CONFIRMATION;
     }
 
     static <T> T pick(List<T> values, Random random) {

@@ -2,7 +2,9 @@ package io.nextval.server.soak.schedules;
 
 import io.nextval.server.cluster.membership.Layout;
 import io.nextval.server.soak.testbed.Patience;
+import io.nextval.server.soak.wire.Terms;
 import io.nextval.server.soak.wire.Trigger;
+import io.nextval.testkit.history.Failures;
 import io.nextval.testkit.history.HistoryChecker;
 import io.nextval.testkit.history.HistoryRecorder;
 import io.nextval.testkit.history.Report;
@@ -13,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.Future;
@@ -33,17 +36,22 @@ final class ScheduleRun {
 
     private static final int PROVOCATIONS_MAX = 3;
 
+    /** How long before its message a handover may have begun to return the blocks. */
+    private static final Duration HANDOVER = Duration.ofSeconds(1);
+
     /**
      * @param fired the points whose message came
      * @param trace what happened at them
      * @param checkedCommits how many commits had their quorum checked on the wire
+     * @param checkedConfirmations how many confirmations of a term were checked there
      */
     record Outcome(
             Plan plan,
             List<Plan.Point> fired,
             List<String> trace,
             Report report,
-            long checkedCommits) {
+            long checkedCommits,
+            long checkedConfirmations) {
         @Override
         public String toString() {
             return "seed %d: %s with %d nodes, idle %s, tail %d, compacts %s%n  %s%n%s"
@@ -83,7 +91,12 @@ final class ScheduleRun {
         directories = new WrongDirectories(cluster, plan.operation(), random);
         operator = new Operator(cluster, random);
         history =
-                new HistoryRecorder(plan.seed(), List.of(SequenceRule.ascending(Callers.SEQUENCE)));
+                new HistoryRecorder(
+                        plan.seed(),
+                        List.of(
+                                SequenceRule.ascending(Callers.SEQUENCE),
+                                SequenceRule.ordered(
+                                        OrderedCallers.SEQUENCE, OrderedCallers.CACHE)));
     }
 
     /**
@@ -97,7 +110,9 @@ final class ScheduleRun {
         try (cluster) {
             cluster.layout().nodes().forEach(id -> cluster.node(id).start());
             Callers callers = new Callers(cluster, history);
-            try (callers) {
+            try (callers;
+                    OrderedCallers ordered = new OrderedCallers(cluster, history, callers)) {
+                ordered.start();
                 expect("the first layout", cluster::hasConverged);
                 directories.prepare();
                 Runnable cause = operator.prepare(plan);
@@ -117,7 +132,9 @@ final class ScheduleRun {
                         "the layout, and a number",
                         () ->
                                 cluster.hasConverged()
-                                        && history.answeredSince(Callers.SEQUENCE, repaired));
+                                        && history.answeredSince(Callers.SEQUENCE, repaired)
+                                        && history.answeredSince(
+                                                OrderedCallers.SEQUENCE, repaired));
             }
             expect("equal replicas", cluster::replicasAreEqual);
             cluster.reportLogs();
@@ -132,13 +149,33 @@ final class ScheduleRun {
                                                 Violation.Kind.NO_RECOVERY, failure, List.of())));
         violations.addAll(0, cluster.wire().violations());
         Report report =
-                HistoryChecker.check(history.history(), sequence -> RECOVERY_LIMIT, violations);
+                HistoryChecker.check(
+                        history.history().with(failures()), sequence -> RECOVERY_LIMIT, violations);
         return new Outcome(
                 plan,
                 fired,
                 faults.stream().map(ActiveFault::toString).toList(),
                 report,
-                cluster.wire().checkedCommits());
+                cluster.wire().checkedCommits(),
+                cluster.wire().checkedConfirmations());
+    }
+
+    /** A leader that hands over must return its block, unless a fault disturbs the handover. */
+    private Failures failures() {
+        List<Failures.LeaderChange> changes = new ArrayList<>();
+        for (Terms.Succession each : cluster.wire().successions(cluster.raftId())) {
+            boolean failed =
+                    each.handoverNanos().isEmpty()
+                            || faults.stream()
+                                    .anyMatch(
+                                            fault ->
+                                                    fault.overlaps(
+                                                            each.handoverNanos().getAsLong()
+                                                                    - HANDOVER.toNanos(),
+                                                            each.nanos()));
+            changes.add(new Failures.LeaderChange(each.nanos(), each.nanos(), failed, any -> true));
+        }
+        return new Failures(changes, Optional.empty(), ended -> Long.MAX_VALUE);
     }
 
     private void expect(String what, BooleanSupplier condition) {

@@ -103,6 +103,9 @@ class ScheduleSoak {
                 .as("schedules in which the faults fired")
                 .isGreaterThan(outcomes.size() / 2);
         assertThat(outcomes).allMatch(outcome -> outcome.checkedCommits() > 0);
+        assertThat(outcomes)
+                .as("schedules with values from a block")
+                .anyMatch(outcome -> outcome.checkedConfirmations() > 0);
     }
 
     /**
@@ -190,6 +193,8 @@ class ScheduleSoak {
                         .formatted(
                                 outcomes.size(), seconds(), counted(), POINTS_MIN, broken().size()),
                 "  commits checked: " + outcomes.stream().mapToLong(Outcome::checkedCommits).sum(),
+                "  confirmations of a term checked: "
+                        + outcomes.stream().mapToLong(Outcome::checkedConfirmations).sum(),
                 "  operations: " + tally(outcomes.stream(), outcome -> outcome.plan().operation()),
                 "  messages: " + tally(points.stream(), Plan.Point::message),
                 "  faults: " + tally(points.stream(), Plan.Point::fault));

@@ -1,5 +1,7 @@
 package io.nextval.server.soak.testbed;
 
+import io.nextval.server.soak.wire.Terms;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -7,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -18,6 +21,9 @@ import java.util.Map;
  * times for the clock jumps that the harness has injected. Used by one thread, the test's.
  */
 public final class NodeLogs {
+    /** How far the time of a line may be from the {@link System#nanoTime} of its event. */
+    public static final Duration PRECISION = Duration.ofMillis(50);
+
     private final Path directory;
     private final List<String> nodes;
     private final Map<String, Long> bytesRead = new HashMap<>();
@@ -42,6 +48,23 @@ public final class NodeLogs {
     public List<LeaderEvent> events() {
         nodes.forEach(this::read);
         return events.stream().sorted(Comparator.comparing(LeaderEvent::time)).toList();
+    }
+
+    /** The changes of a group's leader, as the leaders have logged them. They show no handover. */
+    public List<Terms.Succession> successions(int group) {
+        Instant origin = Instant.now().minusNanos(System.nanoTime());
+        Terms terms = new Terms();
+        for (LeaderEvent event : events()) {
+            if (event instanceof LeaderEvent.Elected elected
+                    && elected.group() == group
+                    && elected.leader().equals(elected.node())) {
+                terms.leads(
+                        elected.term(),
+                        elected.node(),
+                        Duration.between(origin, elected.time()).toNanos());
+            }
+        }
+        return terms.successions();
     }
 
     /** Leaves a line that is still being written for the next call. */

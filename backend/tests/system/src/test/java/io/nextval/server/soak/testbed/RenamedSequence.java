@@ -21,21 +21,32 @@ public final class RenamedSequence {
     /** The target group had no capacity, or a group no quorum, in time. Nothing was changed. */
     private static final List<String> ABORTED = List.of("54000", "55000");
 
-    /** Their slots are far apart, so most renames change the group. */
-    private static final String FIRST = "public.receipts";
+    /**
+     * All names that the strict sequence has between the faults. Their slots are far apart, so most
+     * renames change the group.
+     */
+    public static final List<String> NAMES =
+            List.of("public.receipts", "public.coupons", "archive.coupons");
 
-    private static final String MIDDLE = "public.coupons";
-    private static final String ARCHIVED = "archive.coupons";
+    /** The same for the ordered sequence. */
+    public static final List<String> ORDERED_NAMES =
+            List.of("public.parcels", "public.pallets", "archive.pallets");
 
-    /** All names that the sequence has between the faults. */
-    public static final List<String> NAMES = List.of(FIRST, MIDDLE, ARCHIVED);
-
-    private volatile String name = FIRST;
-    private volatile List<String> candidates = List.of(FIRST, MIDDLE);
+    private final String first;
+    private final String middle;
+    private final String archived;
+    private volatile String name;
+    private volatile List<String> candidates;
     private final AtomicLong commits = new AtomicLong();
     private final AtomicLong aborts = new AtomicLong();
 
-    RenamedSequence() {}
+    RenamedSequence(List<String> names) {
+        first = names.get(0);
+        middle = names.get(1);
+        archived = names.get(2);
+        name = first;
+        candidates = List.of(first, middle);
+    }
 
     /** The name after the last rename that has returned. */
     public String name() {
@@ -54,14 +65,14 @@ public final class RenamedSequence {
 
     /** Changes the name or the schema. The statement fails if it is executed twice. */
     public void rename(Connection connection, Random random) throws SQLException {
-        String to = !name.equals(MIDDLE) ? MIDDLE : random.nextBoolean() ? FIRST : ARCHIVED;
+        String to = !name.equals(middle) ? middle : random.nextBoolean() ? first : archived;
         boolean unused = renameTo(connection, to);
     }
 
     /** Brings the sequence into the schema public. */
     public void leaveTheArchive(Connection connection) throws SQLException {
-        while (name.equals(ARCHIVED)) {
-            boolean unused = renameTo(connection, MIDDLE);
+        while (name.equals(archived)) {
+            boolean unused = renameTo(connection, middle);
         }
     }
 
@@ -70,7 +81,7 @@ public final class RenamedSequence {
         String from = name;
         int dot = to.indexOf('.');
         String change =
-                from.equals(ARCHIVED) || to.equals(ARCHIVED)
+                from.equals(archived) || to.equals(archived)
                         ? " SET SCHEMA " + to.substring(0, dot)
                         : " RENAME TO " + to.substring(dot + 1);
         candidates = List.of(from, to);

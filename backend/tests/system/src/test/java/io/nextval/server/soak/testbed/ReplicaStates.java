@@ -154,6 +154,11 @@ public final class ReplicaStates {
         }
     }
 
+    /** The Raft id of a group, which need not exist yet. */
+    public static UUID raftId(NodeProcess node, int group) {
+        return UUID.fromString(directory(node, group).getFileName().toString());
+    }
+
     private record Replica(GroupState state, List<Batch> log) {
         static Replica read(Path data, int group) throws IOException {
             List<GroupState> snapshot = new ArrayList<>();

@@ -82,7 +82,9 @@ public final class Testbed implements AutoCloseable {
     private final Quorum quorum;
     private final Victims victims;
     private final SlotMoves slotMoves;
-    private final RenamedSequence renamed = new RenamedSequence();
+    private final RenamedSequence renamed = new RenamedSequence(RenamedSequence.NAMES);
+    private final RenamedSequence renamedOrdered =
+            new RenamedSequence(RenamedSequence.ORDERED_NAMES);
     private final Alarms alarms;
     private final NodeLogs logs;
     private final List<Entrance> entrances = new ArrayList<>();
@@ -124,9 +126,7 @@ public final class Testbed implements AutoCloseable {
 
     private void equip(NodeProcess node) {
         network.attach(node);
-        int port =
-                postgresPorts.get(
-                        addresses.stream().map(NodeAddress::id).toList().indexOf(node.id()));
+        int port = postgresPort(node);
         node.startBy(
                 List.of("env", "NEXTVAL_POSTGRES=127.0.0.1:" + port, "NEXTVAL_ZONE=" + node.id()));
         if (equipment.includes(Equipment.LOOP_DEVICES)) {
@@ -135,6 +135,11 @@ public final class Testbed implements AutoCloseable {
         if (equipment.includes(Equipment.C_COMPILER)) {
             machines.put(node, FaultyMachine.attach(node, directory));
         }
+    }
+
+    /** Whether some nodes are of the last release. */
+    public static boolean isMixed() {
+        return MIXED.isPresent();
     }
 
     /** The driver of a workload's client; null for that of this version. */
@@ -225,6 +230,16 @@ public final class Testbed implements AutoCloseable {
         return entrance;
     }
 
+    /** Every address that a node may have. */
+    public List<NodeAddress> addresses() {
+        return List.copyOf(addresses);
+    }
+
+    public int postgresPort(NodeProcess node) {
+        return postgresPorts.get(
+                addresses.stream().map(NodeAddress::id).toList().indexOf(node.id()));
+    }
+
     public List<Integer> httpPorts() {
         return addresses.stream().map(NodeAddress::httpPort).toList();
     }
@@ -286,6 +301,10 @@ public final class Testbed implements AutoCloseable {
 
     public RenamedSequence renamed() {
         return renamed;
+    }
+
+    public RenamedSequence renamedOrdered() {
+        return renamedOrdered;
     }
 
     public TestCluster cluster() {

@@ -12,5 +12,9 @@ public enum MessageKind {
     VOTER_ENTRY,
     FIRST_ENTRY_OF_TERM,
     SNAPSHOT_CHUNK,
-    LEADERSHIP_TRANSFER
+    LEADERSHIP_TRANSFER,
+    /** A leader asks a voter to confirm its term, before it issues values from a block. */
+    TERM_CHECK,
+    /** A reply that confirms the term. */
+    TERM_CONFIRMATION
 }

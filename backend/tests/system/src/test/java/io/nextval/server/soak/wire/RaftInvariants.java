@@ -22,6 +22,7 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
@@ -74,10 +75,19 @@ final class RaftInvariants {
     private final List<Vote> votes = new ArrayList<>();
     private final List<Commit> doubtful = new ArrayList<>();
     private final Set<String> violations = new LinkedHashSet<>();
+
+    /** The latest term in which each node has sent a vote or a vote request. */
+    private final Map<String, Long> votedTerms = new HashMap<>();
+
     private long checkedCommits;
+    private long checkedConfirmations;
 
     long checkedCommits() {
         return checkedCommits;
+    }
+
+    long checkedConfirmations() {
+        return checkedConfirmations;
     }
 
     /** One leader per term. Returns false for a second one. */
@@ -210,12 +220,35 @@ final class RaftInvariants {
     private void vote(String voter, RequestVoteRequestProto request) {
         long term = request.getCandidateTerm();
         String candidate = request.getServerRequest().getRequestorId().toStringUtf8();
+        votedTerms.merge(voter, term, Math::max);
         String earlier = candidates.putIfAbsent(List.of(voter, term), candidate);
         if (earlier == null) {
             votes.add(new Vote(voter, term, TermIndex.valueOf(request.getCandidateLastEntry())));
         } else if (!earlier.equals(candidate)) {
             violated(voter + " voted for " + earlier + " and " + candidate + " in term " + term);
         }
+    }
+
+    /**
+     * A node never confirms a term after it has sent a vote or a vote request for a later one. Only
+     * the votes count that were seen before the request: a reply may be overtaken by a vote on
+     * another connection.
+     *
+     * @return the check of the reply
+     */
+    Consumer<RequestVoteReplyProto> termCheck(RaftRpcRequestProto request) {
+        String voter = request.getReplyId().toStringUtf8();
+        long voted = votedTerms.getOrDefault(voter, 0L);
+        return reply -> {
+            if (reply.getServerReply().getSuccess()) {
+                checkedConfirmations++;
+                if (reply.getTerm() < voted) {
+                    violated(
+                            "%s confirmed term %d after it had voted in term %d"
+                                    .formatted(voter, reply.getTerm(), voted));
+                }
+            }
+        };
     }
 
     /** A committed entry never changes. */

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Each check fails on messages that break it. Of the voters a, b and c, the first leads term 1, has
@@ -119,6 +120,47 @@ class RaftInvariantsTest {
         acknowledge("b", second);
 
         assertThat(checker.violations()).singleElement().asString().contains("b acknowledged");
+    }
+
+    @Test
+    void findsAConfirmationAfterAVoteOrAVoteRequest() {
+        vote("c", "b", 2, at(1, 1));
+        checker.campaign(
+                RequestVoteRequestProto.newBuilder()
+                        .setServerRequest(by("b"))
+                        .setCandidateTerm(2)
+                        .setCandidateLastEntry(at(1, 1).toProto())
+                        .build());
+        termCheck("b").accept(termReply("b", 1, true));
+        termCheck("c").accept(termReply("c", 1, true));
+
+        assertThat(checker.violations())
+                .containsExactly(
+                        "b confirmed term 1 after it had voted in term 2",
+                        "c confirmed term 1 after it had voted in term 2");
+    }
+
+    @Test
+    void acceptsAConfirmationThatAVoteOvertakesARefusalAndTheNewTerm() {
+        Consumer<RequestVoteReplyProto> earlier = termCheck("c");
+        vote("c", "b", 2, at(1, 1));
+        earlier.accept(termReply("c", 1, true));
+        termCheck("c").accept(termReply("c", 0, false));
+        termCheck("c").accept(termReply("c", 2, true));
+
+        assertThat(checker.violations()).isEmpty();
+        assertThat(checker.checkedConfirmations()).isEqualTo(2);
+    }
+
+    private Consumer<RequestVoteReplyProto> termCheck(String voter) {
+        return checker.termCheck(by("a").setReplyId(ByteString.copyFromUtf8(voter)).build());
+    }
+
+    private static RequestVoteReplyProto termReply(String voter, long term, boolean confirms) {
+        return RequestVoteReplyProto.newBuilder()
+                .setServerReply(from(voter).setSuccess(confirms))
+                .setTerm(term)
+                .build();
     }
 
     private void acknowledge(String node, AppendEntriesRequestProto request) {

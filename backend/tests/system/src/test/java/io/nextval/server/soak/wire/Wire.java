@@ -10,6 +10,8 @@ import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
@@ -21,6 +23,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
+import java.util.function.Consumer;
 
 /**
  * Decodes the Raft traffic of one cluster, and passes it to each group's {@link RaftInvariants} and
@@ -29,6 +33,7 @@ import java.util.Set;
  */
 public final class Wire {
     private final Map<ByteString, RaftInvariants> groups = new HashMap<>();
+    private final Map<UUID, Terms> terms = new HashMap<>();
     private final List<String> unreadable = new ArrayList<>();
     private @Nullable Trigger trigger;
 
@@ -60,6 +65,31 @@ public final class Wire {
     public synchronized long checkedCommits() {
         return groups.values().stream().mapToLong(RaftInvariants::checkedCommits).sum();
     }
+
+    /** How many confirmations of a term were checked. Without any, no block has served a value. */
+    public synchronized long checkedConfirmations() {
+        return groups.values().stream().mapToLong(RaftInvariants::checkedConfirmations).sum();
+    }
+
+    /** Notes a leader that may send no message, because it is the only voter. */
+    public synchronized void leadsAlone(UUID group, long term, String node) {
+        terms(group).leads(term, node, System.nanoTime());
+    }
+
+    /** The changes of leader in the group with this Raft id. */
+    public synchronized List<Terms.Succession> successions(UUID group) {
+        return terms(group).successions();
+    }
+
+    private Terms terms(UUID group) {
+        return terms.computeIfAbsent(group, id -> new Terms());
+    }
+
+    private Terms terms(RaftRpcRequestProto header) {
+        return terms(RaftGroupId.valueOf(header.getRaftGroupId().getId()).getUuid());
+    }
+
+    private record AskedTerm(Consumer<RequestVoteReplyProto> check) {}
 
     private RaftInvariants group(RaftRpcRequestProto header) {
         return groups.computeIfAbsent(header.getRaftGroupId().getId(), id -> new RaftInvariants());
@@ -114,6 +144,8 @@ public final class Wire {
                 }
                 RaftInvariants group = group(append.getServerRequest());
                 group.append(append);
+                terms(append.getServerRequest())
+                        .leads(append.getLeaderTerm(), client, System.nanoTime());
                 return blocked ? Set.of() : group.announce(append);
             } else if (call == PeerCall.REQUEST_VOTE) {
                 RequestVoteRequestProto vote = RequestVoteRequestProto.parseFrom(message);
@@ -126,10 +158,18 @@ public final class Wire {
                 InstallSnapshotRequestProto chunk = InstallSnapshotRequestProto.parseFrom(message);
                 group(chunk.getServerRequest()).snapshot(chunk);
                 return Set.of(MessageKind.SNAPSHOT_CHUNK);
+            } else if (call == PeerCall.START_LEADER_ELECTION) {
+                StartLeaderElectionRequestProto transfer =
+                        StartLeaderElectionRequestProto.parseFrom(message);
+                terms(transfer.getServerRequest())
+                        .handsOver(transfer.getLeaderLastEntry().getTerm(), System.nanoTime());
+                return Set.of(MessageKind.LEADERSHIP_TRANSFER);
+            } else if (call == PeerCall.TERM_CHECK) {
+                RaftRpcRequestProto check = RaftRpcRequestProto.parseFrom(message);
+                asked.put(number, new AskedTerm(group(check).termCheck(check)));
+                return Set.of(MessageKind.TERM_CHECK);
             }
-            return call == PeerCall.START_LEADER_ELECTION
-                    ? Set.of(MessageKind.LEADERSHIP_TRANSFER)
-                    : Set.of();
+            return Set.of();
         }
 
         private Set<MessageKind> reply(int call, @Nullable Object request, ByteBuffer message)
@@ -143,6 +183,12 @@ public final class Wire {
                 if (reply.getServerReply().getSuccess()) {
                     group(vote.getServerRequest()).granted(vote, reply);
                     return Set.of(MessageKind.VOTE);
+                }
+            } else if (answered != null && request instanceof AskedTerm term) {
+                RequestVoteReplyProto reply = RequestVoteReplyProto.parseFrom(message);
+                term.check().accept(reply);
+                if (reply.getServerReply().getSuccess()) {
+                    return Set.of(MessageKind.TERM_CONFIRMATION);
                 }
             }
             return Set.of();

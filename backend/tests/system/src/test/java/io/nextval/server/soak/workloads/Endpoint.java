@@ -2,6 +2,7 @@ package io.nextval.server.soak.workloads;
 
 import io.nextval.server.soak.testbed.Patience;
 import io.nextval.testkit.history.HistoryRecorder;
+import io.nextval.testkit.history.Position;
 import io.nextval.testkit.history.Range;
 
 import java.io.IOException;
@@ -9,6 +10,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Random;
 
 /**
@@ -36,7 +38,37 @@ abstract class Endpoint {
     abstract Optional<Long> ask(int port, String sequence, String key)
             throws IOException, SQLException;
 
+    /**
+     * One attempt to draw without a key. It is recorded unless it has certainly drawn nothing.
+     * Returns whether it got its values.
+     */
+    abstract boolean next(int port, String sequence, int count, HistoryRecorder history)
+            throws IOException, SQLException;
+
+    /** One attempt to read {@code last_value}; empty if the node does not answer it now. */
+    abstract OptionalLong lastValue(int port, String sequence) throws IOException, SQLException;
+
     abstract void disconnect();
+
+    /** Draws without a key. A failed call is not repeated, and the next goes to another node. */
+    final void drawOnce(String sequence, int count, HistoryRecorder history)
+            throws IOException, SQLException {
+        if (!next(ports.get(node), sequence, count, history)) {
+            moveOn();
+        }
+    }
+
+    /** Records {@code last_value} if the node answers, and turns to the next node. */
+    final void read(String sequence, HistoryRecorder history) throws IOException, SQLException {
+        long begin = System.nanoTime();
+        lastValue(ports.get(node), sequence)
+                .ifPresent(
+                        value ->
+                                history.add(
+                                        new Position.Read(
+                                                sequence, begin, System.nanoTime(), value)));
+        moveOn();
+    }
 
     /** All attempts are one operation of the history, so failover counts as silence. */
     final void draw(String sequence, String key, HistoryRecorder history, Random random)

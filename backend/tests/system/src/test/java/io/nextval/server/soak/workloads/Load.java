@@ -24,6 +24,9 @@ public interface Load {
     /** The name under which the history records the sequence whose name changes. */
     String RENAMED = "renamed";
 
+    /** The same for the ordered sequence whose name changes. */
+    String RENAMED_ORDERED = "renamed ordered";
+
     /** New instances of all workloads, for one cluster. */
     static List<Load> all() {
         List<Load> loads =
@@ -41,6 +44,7 @@ public interface Load {
                                 new AccountsLoad(),
                                 new SeriesLoad(),
                                 new RenameLoad(),
+                                new OrderedLoad(),
                                 new DdlLoad(),
                                 new ManySequencesLoad(),
                                 new FaultSequences()));
@@ -57,6 +61,7 @@ public interface Load {
         return switch (recorded) {
             case DDL -> List.of("shop.a", "shop.b");
             case RENAMED -> RenamedSequence.NAMES;
+            case RENAMED_ORDERED -> RenamedSequence.ORDERED_NAMES;
             default -> List.of("public." + (recorded.contains("/") ? "codes" : recorded));
         };
     }

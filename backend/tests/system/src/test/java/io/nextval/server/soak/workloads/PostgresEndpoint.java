@@ -1,6 +1,7 @@
 package io.nextval.server.soak.workloads;
 
 import io.nextval.testkit.Sql;
+import io.nextval.testkit.history.HistoryRecorder;
 
 import org.jspecify.annotations.Nullable;
 
@@ -9,10 +10,12 @@ import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
-/** Keyed calls through PostgreSQL's protocol, with pgjdbc. */
+/** Calls through PostgreSQL's protocol, with pgjdbc. */
 final class PostgresEndpoint extends Endpoint {
     /** The SQLSTATE classes of a lost connection, a busy or stopping node, and a timeout. */
     private static final List<String> TRY_AGAIN = List.of("08", "53", "57", "NV001");
@@ -41,6 +44,40 @@ final class PostgresEndpoint extends Endpoint {
         } catch (SQLException e) {
             if (isTransient(e)) {
                 return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    @Override
+    boolean next(int port, String sequence, int count, HistoryRecorder history)
+            throws SQLException {
+        HistoryRecorder.Call call = null;
+        try (Statement statement = connection(port).createStatement()) {
+            call = history.invoke(sequence, count);
+            try (ResultSet rows = statement.executeQuery(Session.draw(sequence, count))) {
+                call.granted(Sql.range(rows, count));
+                return true;
+            }
+        } catch (SQLException e) {
+            if (call != null) {
+                call.unknown();
+            }
+            if (isTransient(e)) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    @Override
+    OptionalLong lastValue(int port, String sequence) throws SQLException {
+        try (Statement statement = connection(port).createStatement();
+                ResultSet row = statement.executeQuery("SELECT last_value FROM " + sequence)) {
+            return OptionalLong.of(Sql.range(row, 1).first());
+        } catch (SQLException e) {
+            if (isTransient(e)) {
+                return OptionalLong.empty();
             }
             throw e;
         }

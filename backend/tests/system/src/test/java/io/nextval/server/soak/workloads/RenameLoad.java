@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,8 +34,6 @@ import java.util.concurrent.atomic.AtomicLong;
  * sequence that has no name at all is silent.
  */
 final class RenameLoad implements Load {
-    private static final Duration SEARCH_LIMIT = Duration.ofSeconds(60);
-    private static final String RENAMED_IN_DOUBT = "may have been renamed or dropped";
 
     private final Map<Long, String> keysOfSettled = new ConcurrentHashMap<>();
     private final AtomicLong keys = new AtomicLong();
@@ -66,7 +63,7 @@ final class RenameLoad implements Load {
     private void step(Session session) throws SQLException {
         String key = session.random().nextBoolean() ? "receipt " + keys.incrementAndGet() : null;
         long number = draw(session, key);
-        assertThat(underItsName(session, "settle('%s', ?)", number))
+        assertThat(session.underItsName(sequence(), "settle('%s', ?)", number))
                 .as("numbers settled by %d", number)
                 .isOne();
         keysOfSettled.put(number, String.valueOf(key));
@@ -83,31 +80,14 @@ final class RenameLoad implements Load {
         try {
             number =
                     key == null
-                            ? underItsName(session, "nextval('%s')")
-                            : underItsName(session, "number_for('%s', ?)", key);
+                            ? session.underItsName(sequence(), "nextval('%s')")
+                            : session.underItsName(sequence(), "number_for('%s', ?)", key);
         } catch (SQLException e) {
             call.unknown();
             throw e;
         }
         call.granted(Range.of(number));
         return number;
-    }
-
-    private long underItsName(Session session, String function, Object... parameters)
-            throws SQLException {
-        long end = System.nanoTime() + SEARCH_LIMIT.toNanos();
-        for (String name = sequence().name(); ; name = sequence().otherThan(name)) {
-            try {
-                return session.one("SELECT " + function.replace("%s", name), parameters);
-            } catch (SQLException e) {
-                boolean renamed =
-                        RenamedSequence.UNDEFINED.equals(e.getSQLState())
-                                || String.valueOf(e.getMessage()).contains(RENAMED_IN_DOUBT);
-                if (!renamed || System.nanoTime() - end > 0) {
-                    throw e;
-                }
-            }
-        }
     }
 
     private RenamedSequence sequence() {

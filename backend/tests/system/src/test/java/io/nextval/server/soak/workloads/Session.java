@@ -1,5 +1,6 @@
 package io.nextval.server.soak.workloads;
 
+import io.nextval.server.soak.testbed.RenamedSequence;
 import io.nextval.server.soak.testbed.Testbed;
 import io.nextval.testkit.Sql;
 import io.nextval.testkit.Workload;
@@ -15,6 +16,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
@@ -31,6 +33,9 @@ public final class Session implements AutoCloseable {
 
     /** Connections share a client if their settings are equal, so each client adds its number. */
     private static final int CONNECT_MILLIS = 2_000;
+
+    private static final Duration SEARCH_LIMIT = Duration.ofSeconds(60);
+    private static final String RENAMED_IN_DOUBT = "may have been renamed or dropped";
 
     private final String url;
     private final HistoryRecorder history;
@@ -105,12 +110,15 @@ public final class Session implements AutoCloseable {
 
     /** Draws values and returns the first. */
     long next(String sequence, int rows) throws SQLException {
-        String sql =
-                "SELECT nextval('"
-                        + sequence
-                        + "')"
-                        + (rows == 1 ? "" : " FROM generate_series(1, " + rows + ")");
-        return recorded(history.invoke(sequence, rows), rows, sql);
+        return recorded(history.invoke(sequence, rows), rows, draw(sequence, rows));
+    }
+
+    /** The statement that draws values. */
+    static String draw(String sequence, int rows) {
+        return "SELECT nextval('"
+                + sequence
+                + "')"
+                + (rows == 1 ? "" : " FROM generate_series(1, " + rows + ")");
     }
 
     public long numberFor(String sequence, String key) throws SQLException {
@@ -137,6 +145,29 @@ public final class Session implements AutoCloseable {
     /** The one number that a query returns; not recorded. */
     long one(String sql, Object... parameters) throws SQLException {
         return query(1, sql, parameters).first();
+    }
+
+    /**
+     * The one number that a function returns for a sequence whose name changes; not recorded. It
+     * tries the other name after "does not exist", or if a reply was lost during a rename.
+     *
+     * @param function has {@code %s} in place of the name
+     */
+    long underItsName(RenamedSequence sequence, String function, Object... parameters)
+            throws SQLException {
+        long end = System.nanoTime() + SEARCH_LIMIT.toNanos();
+        for (String name = sequence.name(); ; name = sequence.otherThan(name)) {
+            try {
+                return one("SELECT " + function.replace("%s", name), parameters);
+            } catch (SQLException e) {
+                boolean renamed =
+                        RenamedSequence.UNDEFINED.equals(e.getSQLState())
+                                || String.valueOf(e.getMessage()).contains(RENAMED_IN_DOUBT);
+                if (!renamed || System.nanoTime() - end > 0) {
+                    throw e;
+                }
+            }
+        }
     }
 
     /** The one text that a query returns; not recorded. */
