@@ -9,8 +9,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Accounts, DDL, batches and statements about several groups run side by side, while the leaders of
- * their groups are killed again and again.
+ * Accounts, DDL, batches, an ordered sequence and statements about several groups run side by side,
+ * while the leaders of their groups are killed again and again.
  */
 @Timeout(400)
 @Tag("thorough")
@@ -27,7 +27,9 @@ class KilledLeadersFaultIT {
         String url = cluster.url();
         Rounds rounds = new Rounds(cluster);
         AccountRounds accounts = new AccountRounds(url);
+        OrderedRounds ordered = new OrderedRounds(cluster);
         accounts.start(rounds);
+        ordered.start(rounds);
         CreationRounds.start(rounds, url);
         DdlRounds.start(rounds, url);
         TaskRounds.start(rounds, url);
@@ -43,5 +45,6 @@ class KilledLeadersFaultIT {
         rounds.end();
 
         accounts.assertComplete();
+        ordered.assertHeld(rounds.kills());
     }
 }

@@ -34,7 +34,11 @@ final class Rounds {
         void run(int number) throws SQLException;
     }
 
+    /** A node was down between these two values of {@link System#nanoTime}. */
+    record Kill(String node, long fromNanos, long untilNanos) {}
+
     private final TestCluster cluster;
+    private final List<Kill> kills = new ArrayList<>();
     private final AtomicBoolean stop = new AtomicBoolean();
     private final AtomicInteger done = new AtomicInteger();
 
@@ -109,14 +113,20 @@ final class Rounds {
                 .failFast(() -> assertThat(failures).isEmpty())
                 .until(() -> done.get() >= before + rounds);
         NodeProcess leader = cluster.leaderOf(group);
+        long from = System.nanoTime();
         assertThat(leader.kill()).isEqualTo(KILL_NINE);
         turns.writeLock().lockInterruptibly();
         try {
             assertThat(cluster.awaitOtherLeader(group, leader)).isNotEqualTo(leader);
             cluster.restart(leader);
+            kills.add(new Kill(leader.id(), from, System.nanoTime()));
         } finally {
             turns.writeLock().unlock();
         }
+    }
+
+    List<Kill> kills() {
+        return List.copyOf(kills);
     }
 
     /** Stops the callers, and asserts that all their rounds succeeded. */
