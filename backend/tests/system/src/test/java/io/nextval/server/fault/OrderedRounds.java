@@ -3,6 +3,8 @@ package io.nextval.server.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import static java.util.Objects.requireNonNull;
+
 import io.nextval.server.soak.testbed.NodeLogs;
 import io.nextval.server.soak.wire.Terms.Succession;
 import io.nextval.testkit.NodeProcess;
@@ -90,7 +92,7 @@ final class OrderedRounds {
     /** Call it after the rounds have ended. */
     void assertHeld(List<Rounds.Kill> kills) throws SQLException {
         draw(); // shows what the last leader has lost
-        Path directory = cluster.nodes().get(0).address().data().getParent();
+        Path directory = requireNonNull(cluster.nodes().get(0).address().data().getParent());
         NodeLogs logs =
                 new NodeLogs(directory, cluster.nodes().stream().map(NodeProcess::id).toList());
         long precision = NodeLogs.PRECISION.toNanos();

@@ -128,9 +128,7 @@ class RandomFaultSoak {
         return setting("faults.nodes", "3,5,1").stream().map(Integer::valueOf).toList();
     }
 
-    /**
-     * No other fault reliably shows a missing term check, so even the shortest run has this one.
-     */
+    /** Other faults rarely show a missing term check, so even the shortest run has this one. */
     private static boolean opensWithAStaleLeader() {
         return situations("faults.kinds").isEmpty()
                 && situations("faults.situations").isEmpty()

@@ -24,6 +24,9 @@ final class StaleLeader {
     /** The time for the clients to write their requests. */
     private static final long SEND_MILLIS = 100;
 
+    /** During the burst of calls at a fault's start, the leader is often between two blocks. */
+    private static final long BURST_MILLIS = 700;
+
     private StaleLeader() {}
 
     /** Returns when the leader runs again. It stays cut off until the repair. */
@@ -40,6 +43,7 @@ final class StaleLeader {
 
     private static Injection inject(Testbed bed, List<NodeProcess> nodes, NodeProcess leader) {
         List<Workload.Client> clients = StayingClient.atEachPort(bed, leader);
+        Patience.hold(BURST_MILLIS);
         // These draws open the connections, and a block.
         clients.forEach(client -> Patience.result(draw(client)));
 
