@@ -19,7 +19,6 @@ import io.nextval.server.endpoint.http.HttpPort;
 import io.nextval.server.endpoint.http.api.SequenceApi;
 import io.nextval.server.endpoint.postgres.PostgresPort;
 import io.nextval.server.execution.Dispatcher;
-import io.nextval.server.execution.PortDraws;
 import io.nextval.server.instruments.AuditLog;
 import io.nextval.server.instruments.Events;
 import io.nextval.server.instruments.Meters;

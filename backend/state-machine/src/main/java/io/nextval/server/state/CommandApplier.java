@@ -71,7 +71,6 @@ import io.nextval.server.command.value.CounterChoice;
 import io.nextval.server.command.value.GrantChange;
 import io.nextval.server.command.value.Task;
 import io.nextval.server.state.access.AccessRefusals;
-import io.nextval.server.state.access.Caller;
 import io.nextval.server.state.catalog.Catalog;
 import io.nextval.server.state.clients.ClientTable;
 import io.nextval.server.state.memory.MemoryBudget;
@@ -88,6 +87,7 @@ import io.nextval.server.state.sequences.tasks.TaskSteps;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.value.Answers;
 import io.nextval.server.state.value.Refusals;
+import io.nextval.server.state.view.Caller;
 
 import java.util.List;
 

@@ -21,6 +21,7 @@ import io.nextval.server.state.sequences.commands.PositionCommands;
 import io.nextval.server.state.sequences.commands.SequenceCommands;
 import io.nextval.server.state.sequences.reads.CounterReads;
 import io.nextval.server.state.sequences.reads.ListedSequences;
+import io.nextval.server.state.sequences.reads.OrderedReads;
 import io.nextval.server.state.sequences.reads.SequenceListing;
 import io.nextval.server.state.sequences.tasks.OfflineTransfers;
 import io.nextval.server.state.sequences.tasks.TaskSteps;
@@ -35,6 +36,7 @@ import io.nextval.server.state.view.DamagedSequence;
 import io.nextval.server.state.view.DumpedKeys;
 import io.nextval.server.state.view.GroupSize;
 import io.nextval.server.state.view.KnownNode;
+import io.nextval.server.state.view.OrderedReader;
 import io.nextval.server.state.view.PlacementInfo;
 import io.nextval.server.state.view.SchemaInfo;
 import io.nextval.server.state.view.SequenceInfo;
@@ -462,6 +464,10 @@ public final class GroupState implements OfflineTransfers.Group {
     /** Increases the number of values that new counters of a recovered sequence skip. */
     public void skipInNewCounters(SequenceName name, long more) {
         sequences.counterAccess().skipMore(name, more);
+    }
+
+    public OrderedReader ordered() {
+        return new OrderedReads(sequences);
     }
 
     /** Reads single counters. The applying thread only. */

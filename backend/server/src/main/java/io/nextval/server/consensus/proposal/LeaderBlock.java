@@ -2,10 +2,10 @@ package io.nextval.server.consensus.proposal;
 
 import io.nextval.server.command.ReturnBlockCommand;
 import io.nextval.server.command.value.Privileges;
-import io.nextval.server.state.access.Caller;
-import io.nextval.server.state.sequences.Sequence;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.view.Access;
+import io.nextval.server.state.view.Caller;
+import io.nextval.server.state.view.OrderedSequence;
 
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +28,7 @@ final class LeaderBlock {
      * @param sequence as the entry has left it
      * @param term the term of that entry
      */
-    LeaderBlock(Sequence sequence, Answer.Granted values, long term) {
+    LeaderBlock(OrderedSequence sequence, Answer.Granted values, long term) {
         this.sequenceId = sequence.id();
         this.term = term;
         this.epoch = sequence.epoch();

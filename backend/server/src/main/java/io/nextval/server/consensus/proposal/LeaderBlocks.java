@@ -6,9 +6,9 @@ import io.nextval.server.command.NextByNameCommand;
 import io.nextval.server.command.NextCommand;
 import io.nextval.server.command.ReturnBlockCommand;
 import io.nextval.server.command.value.Target;
-import io.nextval.server.state.sequences.Sequence;
-import io.nextval.server.state.sequences.SequenceTable;
 import io.nextval.server.state.value.Answer;
+import io.nextval.server.state.view.OrderedReader;
+import io.nextval.server.state.view.OrderedSequence;
 import io.nextval.server.threads.DeferredWakeUps;
 
 import org.jspecify.annotations.Nullable;
@@ -50,7 +50,7 @@ public final class LeaderBlocks {
         long appliedTerm();
 
         /** The sequences after that entry. The applying thread only. */
-        SequenceTable sequences();
+        OrderedReader sequences();
     }
 
     /**
@@ -109,21 +109,21 @@ public final class LeaderBlocks {
      * draws take blocks. The applying thread only.
      */
     public void applied(List<Command> commands, List<Answer> answers) {
-        SequenceTable sequences = replica.sequences();
-        if (!sequences.hasLeaderBlocks()) {
+        OrderedReader sequences = replica.sequences();
+        if (!sequences.exists()) {
             return;
         }
         for (int i = 0; i < commands.size(); i++) {
             if (answers.get(i) instanceof Answer.Granted values && demand(commands.get(i)) > 0) {
-                Sequence sequence = sequences.look(values.sequenceId());
-                if (sequence != null && sequence.definition().leaderBlocks()) {
+                OrderedSequence sequence = sequences.find(values.sequenceId());
+                if (sequence != null) {
                     drew(sequence);
                 }
             }
         }
     }
 
-    private synchronized void drew(Sequence sequence) {
+    private synchronized void drew(OrderedSequence sequence) {
         LeaderSequence known = byId.get(sequence.id());
         if (known != null) {
             known.drew(sequence);
@@ -334,7 +334,7 @@ public final class LeaderBlocks {
         public void applied(Answer answer) {
             LeaderBlock block = null;
             if (answer instanceof Answer.Granted values) {
-                Sequence sequence = replica.sequences().look(values.sequenceId());
+                OrderedSequence sequence = replica.sequences().find(values.sequenceId());
                 block =
                         sequence == null
                                 ? null

@@ -3,9 +3,9 @@ package io.nextval.server.consensus.proposal;
 import io.nextval.server.command.ReturnBlockCommand;
 import io.nextval.server.command.TakeBlockCommand;
 import io.nextval.server.command.value.Target;
-import io.nextval.server.state.access.Caller;
-import io.nextval.server.state.sequences.Sequence;
 import io.nextval.server.state.value.Answer;
+import io.nextval.server.state.view.Caller;
+import io.nextval.server.state.view.OrderedSequence;
 
 import org.jspecify.annotations.Nullable;
 
@@ -45,10 +45,10 @@ public final class LeaderSequence {
     /** Whether a draw has come since the last search for idle sequences. */
     private volatile boolean used = true;
 
-    LeaderSequence(Sequence sequence) {
+    LeaderSequence(OrderedSequence sequence) {
         this.id = sequence.id();
-        this.name = new Target(sequence.name().schema(), sequence.name().name());
-        this.sizeMax = sequence.leaderBlockMax();
+        this.name = sequence.name();
+        this.sizeMax = sequence.blockMax();
     }
 
     /** Whether the block has this many values, for now. */
@@ -75,9 +75,9 @@ public final class LeaderSequence {
     }
 
     /** Notes a draw that the log has served. */
-    void drew(Sequence sequence) {
+    void drew(OrderedSequence sequence) {
         used = true;
-        sizeMax = sequence.leaderBlockMax();
+        sizeMax = sequence.blockMax();
     }
 
     /** Whether no draw has come since the last call. */

@@ -1,7 +1,7 @@
 package io.nextval.server.consensus.raft;
 
 import io.nextval.server.consensus.proposal.LeaderBlocks;
-import io.nextval.server.state.sequences.SequenceTable;
+import io.nextval.server.state.view.OrderedReader;
 
 import java.util.Objects;
 
@@ -18,7 +18,7 @@ record BlockReplica(GroupReplica replica) implements LeaderBlocks.Replica {
     }
 
     @Override
-    public SequenceTable sequences() {
-        return replica.state().sequences();
+    public OrderedReader sequences() {
+        return replica.state().ordered();
     }
 }

@@ -13,8 +13,8 @@ import io.nextval.server.consensus.proposal.Proposal;
 import io.nextval.server.consensus.proposal.Proposer;
 import io.nextval.server.consensus.replication.PeerRpcType;
 import io.nextval.server.consensus.replication.TermCheck;
-import io.nextval.server.state.access.Caller;
 import io.nextval.server.state.value.Answer;
+import io.nextval.server.state.view.Caller;
 import io.nextval.server.threads.EventLoops;
 import io.nextval.server.threads.Periodic;
 
@@ -165,7 +165,7 @@ public final class MemoryDraws {
      * would leave draws in doubt, and the next leader could serve their retries from its block.
      */
     CompletableFuture<?> drain() {
-        return replica.state().sequences().hasLeaderBlocks()
+        return replica.state().ordered().exists()
                 ? proposer.drain()
                 : CompletableFuture.completedFuture(null);
     }
@@ -183,7 +183,7 @@ public final class MemoryDraws {
         CompletableFuture<?> own = suspend();
         return replica.leading()
                         || replica.leader().isEmpty()
-                        || !replica.state().sequences().hasLeaderBlocks()
+                        || !replica.state().ordered().exists()
                 ? own
                 : replica.submit(new BarrierCommand(0, 0));
     }

@@ -1,7 +1,7 @@
 package io.nextval.server.consensus.proposal;
 
 import io.nextval.server.state.GroupState;
-import io.nextval.server.state.sequences.SequenceTable;
+import io.nextval.server.state.view.OrderedReader;
 
 /** The state of a leader that stays in its first term. */
 record AppliedState(GroupState state) implements LeaderBlocks.Replica {
@@ -16,7 +16,7 @@ record AppliedState(GroupState state) implements LeaderBlocks.Replica {
     }
 
     @Override
-    public SequenceTable sequences() {
-        return state.sequences();
+    public OrderedReader sequences() {
+        return state.ordered();
     }
 }

@@ -17,8 +17,8 @@ import io.nextval.server.command.SetValueCommand;
 import io.nextval.server.command.value.Privileges;
 import io.nextval.server.command.value.Target;
 import io.nextval.server.state.Requests;
-import io.nextval.server.state.access.Caller;
 import io.nextval.server.state.value.Answer;
+import io.nextval.server.state.view.Caller;
 import io.nextval.wire.Ticket;
 
 import org.junit.jupiter.api.BeforeEach;

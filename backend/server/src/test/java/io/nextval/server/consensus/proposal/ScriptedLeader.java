@@ -13,9 +13,9 @@ import io.nextval.server.command.SetClusterVersionCommand;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.Requests;
 import io.nextval.server.state.TestDefinitions;
-import io.nextval.server.state.access.Caller;
-import io.nextval.server.state.sequences.SequenceTable;
 import io.nextval.server.state.value.Answer;
+import io.nextval.server.state.view.Caller;
+import io.nextval.server.state.view.OrderedReader;
 import io.nextval.sql.model.DataType;
 import io.nextval.wire.Ticket;
 
@@ -62,8 +62,8 @@ final class ScriptedLeader implements LeaderBlocks.Replica {
     }
 
     @Override
-    public SequenceTable sequences() {
-        return state.sequences();
+    public OrderedReader sequences() {
+        return state.ordered();
     }
 
     LeaderBlocks blocks() {

@@ -10,6 +10,7 @@ import io.nextval.server.state.value.Answers;
 import io.nextval.server.state.value.NoticeText;
 import io.nextval.server.state.value.Refusals;
 import io.nextval.server.state.value.StateLimits;
+import io.nextval.server.state.view.Caller;
 import io.nextval.server.state.view.SchemaInfo;
 import io.nextval.server.state.view.UserInfo;
 import io.nextval.sql.error.SqlState;

@@ -1,7 +1,7 @@
 /**
  * Users, ownership and privileges, with PostgreSQL's rules and messages.
  *
- * <p>A check takes a {@link Caller} and the {@link Access} of a sequence or schema (its owner and
+ * <p>A check takes a {@code Caller} and the {@link Access} of a sequence or schema (its owner and
  * grants), and either passes or gives one of the {@link AccessRefusals}. {@link Users} exists only
  * in the catalog group; other groups know users by id. Ids are never reused, so a leftover grant
  * gives no user access. Password verifiers are part of the state and its snapshots, and must never

@@ -4,10 +4,10 @@ import io.nextval.server.command.StartNodeCommand;
 import io.nextval.server.command.value.NodeRecord;
 import io.nextval.server.command.value.Replicas;
 import io.nextval.server.state.access.AccessRefusals;
-import io.nextval.server.state.access.Caller;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.value.Answers;
 import io.nextval.server.state.value.StateLimits;
+import io.nextval.server.state.view.Caller;
 import io.nextval.server.state.view.KnownNode;
 
 import org.jspecify.annotations.Nullable;

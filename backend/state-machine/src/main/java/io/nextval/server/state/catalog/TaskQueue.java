@@ -5,7 +5,6 @@ import io.nextval.server.command.value.NewSequence;
 import io.nextval.server.command.value.SchemaRef;
 import io.nextval.server.command.value.Task;
 import io.nextval.server.state.access.AccessRefusals;
-import io.nextval.server.state.access.Caller;
 import io.nextval.server.state.blocks.BlockLeases;
 import io.nextval.server.state.clients.AnswerWindow;
 import io.nextval.server.state.value.Answer;
@@ -13,6 +12,7 @@ import io.nextval.server.state.value.Answers;
 import io.nextval.server.state.value.BrokenStateException;
 import io.nextval.server.state.value.Refusals;
 import io.nextval.server.state.value.StateLimits;
+import io.nextval.server.state.view.Caller;
 import io.nextval.server.state.view.SchemaInfo;
 import io.nextval.server.state.view.TaskInfo;
 

@@ -1,13 +1,13 @@
 package io.nextval.server.state.sequences;
 
 import io.nextval.server.command.SetQuotaCommand;
-import io.nextval.server.state.access.Caller;
 import io.nextval.server.state.memory.HeapBytes;
 import io.nextval.server.state.value.Answer;
 import io.nextval.server.state.value.Answers;
 import io.nextval.server.state.value.Quota;
 import io.nextval.server.state.value.Refusals;
 import io.nextval.server.state.value.SequenceName;
+import io.nextval.server.state.view.Caller;
 import io.nextval.sql.error.SqlState;
 
 import org.jspecify.annotations.Nullable;

@@ -41,12 +41,6 @@ import java.util.List;
  * </ul>
  */
 public final class Sequence implements Cloneable {
-    /** The most by which one block of the leader moves a sequence. */
-    public static final long BLOCK_DISTANCE_MAX = 1_000_000;
-
-    /** A block of the leader has at most this part of the values that are left in its run. */
-    private static final long BLOCK_SHARE = 1_000;
-
     private final long id;
     private final SequenceName name;
     private final SequenceDefinition definition;
@@ -364,34 +358,11 @@ public final class Sequence implements Cloneable {
         return definition.cache() > 1 && !definition.ordered();
     }
 
-    /**
-     * The most values that the leader may take as one block now; 0 if it may take none. A block
-     * never wraps, lost blocks hardly hasten exhaustion, and ten of them fit into the default
-     * margin of a restore. It follows an issued value, so a return restores the position exactly.
-     */
-    public long leaderBlockMax() {
-        if (!definition.leaderBlocks() || !isCalled) {
-            return 0;
-        }
-        long share = Long.divideUnsigned(stepsFrom(lastValue), BLOCK_SHARE);
-        long distance = Long.divideUnsigned(BLOCK_DISTANCE_MAX, magnitude);
-        return Math.min(definition.cache(), Math.min(share, distance));
-    }
-
-    /**
-     * Moves back over the unused end of the leader's block. It keeps the epoch, because a new one
-     * makes drivers discard their reserves. Values that no block can have had are not returned.
-     */
+    /** Keeps the epoch, because a new one makes drivers discard their reserves. */
     public void returnBlock(long unused) {
-        long behind = increment < 0 ? restart - lastValue : lastValue - restart;
-        if (definition.leaderBlocks()
-                && isCalled
-                && unused > 0
-                && Long.compareUnsigned(unused, Long.divideUnsigned(behind, magnitude)) <= 0) {
-            lastValue -= unused * increment;
-            if (draws != null) {
-                draws.subtract(unused);
-            }
+        lastValue -= unused * increment;
+        if (draws != null) {
+            draws.subtract(unused);
         }
     }
 
@@ -617,7 +588,7 @@ public final class Sequence implements Cloneable {
     }
 
     /** How many steps fit between the value and the end of its run, unsigned. */
-    private long stepsFrom(long value) {
+    long stepsFrom(long value) {
         long distance = increment < 0 ? value - limit : limit - value;
         return magnitude == 1 ? distance : Long.divideUnsigned(distance, magnitude);
     }

@@ -1,7 +1,7 @@
 package io.nextval.server.cli.backup.position;
 
-import io.nextval.server.state.sequences.Sequence;
 import io.nextval.server.state.value.Grid;
+import io.nextval.server.state.view.OrderedSequence;
 import io.nextval.sql.model.SequenceDefinition;
 import io.nextval.sql.statement.AdvanceCounters;
 
@@ -46,7 +46,7 @@ public record PositionRule(SequenceDefinition definition, CounterSettings settin
             case ORDERED ->
                     Math.min(
                             definition.cache(),
-                            Math.abs(Sequence.BLOCK_DISTANCE_MAX / definition.increment()));
+                            Math.abs(OrderedSequence.BLOCK_DISTANCE_MAX / definition.increment()));
             case CACHED -> definition.cache();
         };
     }

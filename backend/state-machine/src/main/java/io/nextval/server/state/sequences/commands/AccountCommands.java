@@ -9,7 +9,6 @@ import io.nextval.server.command.value.AccountBatch;
 import io.nextval.server.command.value.AccountEntry;
 import io.nextval.server.command.value.CounterChoice;
 import io.nextval.server.state.access.AccessRefusals;
-import io.nextval.server.state.access.Caller;
 import io.nextval.server.state.accounts.AccountBook;
 import io.nextval.server.state.accounts.Accounts;
 import io.nextval.server.state.accounts.Ending;
@@ -29,6 +28,7 @@ import io.nextval.server.state.value.Refusals;
 import io.nextval.server.state.value.SequenceName;
 import io.nextval.server.state.value.StateLimits;
 import io.nextval.server.state.view.Account;
+import io.nextval.server.state.view.Caller;
 
 import org.jspecify.annotations.Nullable;
 

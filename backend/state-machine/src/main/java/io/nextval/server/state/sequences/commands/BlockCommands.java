@@ -3,6 +3,7 @@ package io.nextval.server.state.sequences.commands;
 import io.nextval.server.command.ReturnBlockCommand;
 import io.nextval.server.command.TakeBlockCommand;
 import io.nextval.server.state.sequences.Damage;
+import io.nextval.server.state.sequences.LeaderBlockLimits;
 import io.nextval.server.state.sequences.Sequence;
 import io.nextval.server.state.sequences.SequenceTable;
 import io.nextval.server.state.value.Answer;
@@ -22,7 +23,7 @@ public final class BlockCommands {
                 || Damage.refusalToDraw(sequence) != null) {
             return Answers.DONE;
         }
-        long count = Math.min(command.count(), sequence.leaderBlockMax());
+        long count = Math.min(command.count(), LeaderBlockLimits.takeMax(sequence));
         if (count < 1) {
             return Answers.DONE;
         }
@@ -38,7 +39,8 @@ public final class BlockCommands {
         Sequence sequence = table.find(command.sequenceId());
         if (sequence != null
                 && sequence.epoch() == command.epoch()
-                && sequence.lastValue() == command.end()) {
+                && sequence.lastValue() == command.end()
+                && LeaderBlockLimits.mayReturn(sequence, command.unused())) {
             sequence.returnBlock(command.unused());
         }
         return Answers.DONE;

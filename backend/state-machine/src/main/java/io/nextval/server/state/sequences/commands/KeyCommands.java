@@ -6,7 +6,6 @@ import io.nextval.server.command.value.CounterChoice;
 import io.nextval.server.command.value.PackedKeys;
 import io.nextval.server.command.value.Summary;
 import io.nextval.server.state.access.AccessRefusals;
-import io.nextval.server.state.access.Caller;
 import io.nextval.server.state.accounts.Accounts;
 import io.nextval.server.state.accounts.Summaries;
 import io.nextval.server.state.keys.Keys;
@@ -29,6 +28,7 @@ import io.nextval.server.state.value.NoticeText;
 import io.nextval.server.state.value.Refusals;
 import io.nextval.server.state.value.SequenceName;
 import io.nextval.server.state.view.Account;
+import io.nextval.server.state.view.Caller;
 
 import org.jspecify.annotations.Nullable;
 

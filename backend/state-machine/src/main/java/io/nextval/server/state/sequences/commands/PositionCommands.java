@@ -6,7 +6,6 @@ import io.nextval.server.command.SetValueCommand;
 import io.nextval.server.command.value.CounterChoice;
 import io.nextval.server.command.value.Privileges;
 import io.nextval.server.state.access.AccessRefusals;
-import io.nextval.server.state.access.Caller;
 import io.nextval.server.state.blocks.BlockLeases;
 import io.nextval.server.state.sequences.CounterAccess.Use;
 import io.nextval.server.state.sequences.CounterRefusals;
@@ -21,6 +20,7 @@ import io.nextval.server.state.value.Answers;
 import io.nextval.server.state.value.Grid;
 import io.nextval.server.state.value.NoticeText;
 import io.nextval.server.state.value.SequenceName;
+import io.nextval.server.state.view.Caller;
 import io.nextval.sql.model.SequenceDefinition;
 
 import org.jspecify.annotations.Nullable;

@@ -13,7 +13,6 @@ import io.nextval.server.command.SetSequenceOwnerCommand;
 import io.nextval.server.command.value.CounterChoice;
 import io.nextval.server.command.value.Privileges;
 import io.nextval.server.state.access.AccessRefusals;
-import io.nextval.server.state.access.Caller;
 import io.nextval.server.state.accounts.AccountBook;
 import io.nextval.server.state.accounts.Accounts;
 import io.nextval.server.state.blocks.BlockLeases;
@@ -40,6 +39,7 @@ import io.nextval.server.state.value.Refusals;
 import io.nextval.server.state.value.SequenceName;
 import io.nextval.server.state.value.Slots;
 import io.nextval.server.state.view.Access;
+import io.nextval.server.state.view.Caller;
 import io.nextval.server.state.view.SequenceUsage;
 import io.nextval.sql.model.SequenceDefinition;
 

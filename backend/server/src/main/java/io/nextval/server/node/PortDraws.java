@@ -1,4 +1,4 @@
-package io.nextval.server.execution;
+package io.nextval.server.node;
 
 import io.nextval.client.calls.PendingDraw;
 import io.nextval.server.cluster.ClusterView;
@@ -10,8 +10,8 @@ import io.nextval.server.instruments.CallOutcome;
 import io.nextval.server.instruments.Meters;
 import io.nextval.server.query.run.Actor;
 import io.nextval.server.security.auth.SessionUser;
-import io.nextval.server.state.access.Caller;
 import io.nextval.server.state.value.Answer;
+import io.nextval.server.state.view.Caller;
 import io.nextval.sql.error.SqlException;
 import io.nextval.wire.Granted;
 
@@ -22,12 +22,12 @@ import org.jspecify.annotations.Nullable;
  * round trip to its own client port. Every other draw, and every error, takes that way.
  * Thread-safe.
  */
-public final class PortDraws implements LocalBlocks {
+final class PortDraws implements LocalBlocks {
     private final ClusterView view;
     private final Actors actors;
     private final Meters meters;
 
-    public PortDraws(ClusterView view, Meters meters) {
+    PortDraws(ClusterView view, Meters meters) {
         this.view = view;
         this.actors = new Actors(view);
         this.meters = meters;

@@ -1,8 +1,7 @@
-package io.nextval.server.state.access;
+package io.nextval.server.state.view;
 
 import io.nextval.server.command.AsUserCommand;
 import io.nextval.server.command.NumberForCommand;
-import io.nextval.server.state.view.Access;
 
 /**
  * The user on whose behalf a command runs.
