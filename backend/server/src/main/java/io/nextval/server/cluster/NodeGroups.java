@@ -391,14 +391,15 @@ public final class NodeGroups implements AutoCloseable {
         return guard == null ? ControlRequestHandler.LATER : guard.answer(question);
     }
 
-    /**
-     * Returns the leaders' blocks and transfers this node's leaderships before it stops; see {@link
-     * ControlPlane#handOver}.
-     */
-    public void transferLeaderships() {
+    /** See {@link RaftNode#returnBlocks}. */
+    public void returnBlocks() {
         if (raft != null) {
             raft.returnBlocks();
         }
+    }
+
+    /** Transfers this node's leaderships before it stops; see {@link ControlPlane#handOver}. */
+    public void transferLeaderships() {
         ControlPlane running = control;
         if (running != null && maintenance != null) {
             maintenance.close();

@@ -180,11 +180,21 @@ public final class EmbeddedNodeProvider implements EmbeddedNodes {
         private final boolean untilExit;
         private int users;
 
+        /** An application that exits with its node running has not failed, and expects no gap. */
+        private final Thread returnsBlocks;
+
         SharedNode(Node node, boolean untilExit) {
             this.node = node;
             this.untilExit = untilExit;
+            this.returnsBlocks = new Thread(node::returnBlocks, "embedded-exit");
             if (untilExit) {
                 Runtime.getRuntime().addShutdownHook(new Thread(new MemoryCleaner(node)));
+                return;
+            }
+            try {
+                Runtime.getRuntime().addShutdownHook(returnsBlocks);
+            } catch (IllegalStateException exiting) {
+                node.returnBlocks();
             }
         }
 
@@ -202,7 +212,16 @@ public final class EmbeddedNodeProvider implements EmbeddedNodes {
                 users--;
                 if (users == 0 && !untilExit) {
                     node.close();
+                    removeHook();
                 }
+            }
+        }
+
+        private void removeHook() {
+            try {
+                boolean unused = Runtime.getRuntime().removeShutdownHook(returnsBlocks);
+            } catch (IllegalStateException exiting) {
+                // The hook is running, and finds no block.
             }
         }
     }

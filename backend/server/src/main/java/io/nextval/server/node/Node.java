@@ -336,6 +336,16 @@ public final class Node implements AutoCloseable {
         closer.start();
     }
 
+    /**
+     * Ends the use of leader blocks, so that the end of this node leaves no gap. It still serves.
+     */
+    public void returnBlocks() {
+        NodeGroups joined = joinedGroups;
+        if (joined != null && failure == null && stopped.getCount() > 0) {
+            joined.returnBlocks();
+        }
+    }
+
     @Override
     public void close() {
         if (!closing.compareAndSet(false, true)) {
@@ -345,6 +355,7 @@ public final class Node implements AutoCloseable {
         if (postgres != null) {
             postgres.beginShutdown();
         }
+        returnBlocks();
         NodeGroups led = joinedGroups;
         if (led != null && failure == null) {
             led.transferLeaderships();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.testkit.ClientProcess;
 import io.nextval.testkit.SourceTree;
+import io.nextval.testkit.Sql;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -64,6 +65,31 @@ class EmbeddedFaultIT {
             assertThat(program.end()).isZero();
         }
         assertThat(lines).containsExactly("got 1");
+    }
+
+    /** Prints five numbers of an ordered sequence, and exits with its node running. */
+    static final class OrderedProgram {
+        public static void main(String[] arguments) throws SQLException {
+            System.setProperty(
+                    "logback.configurationFile", "io/nextval/server/embedded/application-log.xml");
+            Sql.execute(arguments[0], "CREATE SEQUENCE IF NOT EXISTS ids CACHE 1000 ORDER");
+            for (int i = 0; i < 5; i++) {
+                System.out.println(Sql.next(arguments[0], "ids"));
+            }
+        }
+    }
+
+    @Test
+    void theEndOfAProgramLeavesNoGapInAnOrderedSequence() {
+        ConcurrentLinkedQueue<String> lines = new ConcurrentLinkedQueue<>();
+        List<String> arguments = List.of("jdbc:nextval:embedded:" + directory);
+        for (int run = 0; run < 2; run++) {
+            try (ClientProcess program =
+                    new ClientProcess(OrderedProgram.class.getName(), arguments, lines::add)) {
+                assertThat(program.end()).isZero();
+            }
+        }
+        assertThat(String.join(" ", lines)).isEqualTo("1 2 3 4 5 6 7 8 9 10");
     }
 
     /** Starts a node, then throws from its main method. */
