@@ -75,8 +75,14 @@ class SharedSequenceTest {
     void aRepeatedCreateIgnoresTheCacheOnlyFromTheClusterVersionOfLeaderBlocks()
             throws SqlException {
         GroupState state = readyGroup();
-        SequenceDefinition cached = SequenceOptions.builder().cache(20L).build().resolve();
-        one(state, createFor("a", call(1), cached));
+        SequenceDefinition stored =
+                SequenceOptions.builder()
+                        .cache(20L)
+                        .ordered(true)
+                        .build()
+                        .resolve()
+                        .withLeaderBlocks(false);
+        one(state, createFor("a", call(1), stored));
         assertThat(one(state, createFor("b", call(2), Requests.plain())))
                 .isInstanceOf(Answer.Rejected.class);
 
@@ -85,7 +91,7 @@ class SharedSequenceTest {
         assertThat(one(state, createFor("b", call(3), Requests.plain())))
                 .isInstanceOf(Answer.Done.class);
         assertThat(Objects.requireNonNull(state.sequenceInfo("public", "s")).definition())
-                .isEqualTo(cached);
+                .isEqualTo(stored);
     }
 
     private static Command createFor(

@@ -237,6 +237,12 @@ public final class SequenceChanges {
                     change.where,
                     "--changes cannot change the SERIES or PER of a sequence, or whether it uses dates. Delete this statement from the file. Then, before you start the applications, drop the sequence, create it with its new definition, and move it forward past the numbers that they have stored; see docs/reference/disasters.md#changes-that-need-other-steps");
         }
+        if (hasPositions && alter.options().ordered() == null && now.ordered() && !to.ordered()) {
+            // A dump does not show that ORDER was explicit, which kept the sequence strict.
+            throw refusal(
+                    change.where,
+                    "this CACHE would give up the order of the sequence. Add NOORDER if that is what it did; if the sequence stayed strict, delete the CACHE");
+        }
         boolean countsAlike =
                 to.increment() == now.increment()
                         && to.start() == now.start()

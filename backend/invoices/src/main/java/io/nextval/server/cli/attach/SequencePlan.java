@@ -176,6 +176,7 @@ record SequencePlan(SequenceDefinition definition, boolean exists, List<String> 
         if (!definition.accounts()) {
             return "keeps no accounts. Run ALTER SEQUENCE "
                     + name
+                    + (definition.cache() > 1 ? " NO CACHE" : "")
                     + " WITH ACCOUNTS"
                     + (isEventLog ? "" : " PROTECTED");
         } else if (isEventLog

@@ -1,6 +1,7 @@
 package io.nextval.server.execution.statements;
 
 import io.nextval.server.cluster.ClusterView;
+import io.nextval.server.command.Command;
 import io.nextval.server.command.value.CommandFormatException;
 import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.endpoint.binary.ClientInfo;
@@ -362,14 +363,17 @@ public final class StatementRouter implements AutoCloseable {
                 return users.outcome(statement, ticket, group, schema, context);
             }
             CommandPlanner.checkClose(statement, view.clock());
+            Command.Ticketed command =
+                    DatabaseLabels.unlessOtherKind(
+                            statement,
+                            CommandPlanner.of(statement, ticket, schema, context),
+                            view,
+                            group);
             Proposed proposed =
                     new CommandPlanner.Planned(
                                     group, CommandPlanner.actor(statement, schema, context))
                             .proposed(
-                                    DatabaseLabels.distrusted(
-                                            CommandPlanner.of(statement, ticket, schema, context),
-                                            view,
-                                            group),
+                                    DatabaseLabels.distrusted(command, view, group),
                                     AnswerMessages.of(statement, schema, context.schemas()));
             return formats.checked(drops.warned(optimizers.warned(proposed)));
         } catch (CommandFormatException e) {

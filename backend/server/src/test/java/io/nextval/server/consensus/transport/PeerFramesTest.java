@@ -59,8 +59,9 @@ final class PeerFramesTest {
         assertThat(PeerCall.of(6)).isEqualTo(PeerCall.GROUP_LIST);
         assertThat(PeerCall.of(7)).isEqualTo(PeerCall.PEER_LIST);
         assertThat(PeerCall.of(8)).isEqualTo(PeerCall.QUESTION);
+        assertThat(PeerCall.of(9)).isEqualTo(PeerCall.TERM_CHECK);
         assertThat(PeerCall.of(0)).isNull();
-        assertThat(PeerCall.of(9)).isNull();
+        assertThat(PeerCall.of(10)).isNull();
         assertThat(PeerCall.of(255)).isNull();
     }
 

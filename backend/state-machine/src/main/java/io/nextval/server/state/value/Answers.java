@@ -71,6 +71,11 @@ public final class Answers {
                 CodedText.SERVED_BY_LEADER.with(cache, name.name()));
     }
 
+    public static NoticeText losesOrder(SequenceName name, long cache) {
+        return new NoticeText(
+                SqlState.SUCCESSFUL_COMPLETION, CodedText.LOSES_ORDER.with(cache, name.name()));
+    }
+
     public static Answer unchanged(String why) {
         return done(SqlState.SUCCESSFUL_COMPLETION, why);
     }

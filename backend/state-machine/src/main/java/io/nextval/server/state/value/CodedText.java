@@ -21,7 +21,10 @@ public enum CodedText {
     VOID_IN_SUMMARY(3, 2),
 
     /** The CACHE of a sequence with leader blocks, and the sequence. */
-    SERVED_BY_LEADER(4, 2);
+    SERVED_BY_LEADER(4, 2),
+
+    /** The CACHE that has made a strict sequence cached, and the sequence. */
+    LOSES_ORDER(5, 2);
 
     private static final String MARK = "\u0001";
 
@@ -69,6 +72,9 @@ public enum CodedText {
                             .formatted(values);
             case SERVED_BY_LEADER ->
                     "sequence \"%2$s\" is served from the leader's memory, so a leader's failure can skip up to %1$s values; specify NO CACHE if it must have no gaps"
+                            .formatted(values);
+            case LOSES_ORDER ->
+                    "sequence \"%2$s\" is now cached, so its values are no longer in order across clients; specify CACHE %1$s ORDER to keep the order"
                             .formatted(values);
             case VOID_IN_SUMMARY ->
                     "conflict in sequence \"%2$s\": number %1$s is settled and summarized here, and void there; nothing was added"

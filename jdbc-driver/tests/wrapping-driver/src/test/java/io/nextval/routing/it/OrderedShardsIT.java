@@ -91,8 +91,7 @@ final class OrderedShardsIT {
     @CsvSource({
         "CACHE 1000 ORDER, '', ordered",
         "CACHE 1000 ORDER, CACHE 1, ordered",
-        "'', CACHE 1000 ORDER, strict",
-        "CACHE 20, '', cached"
+        "'', CACHE 1000 ORDER, strict"
     })
     void aRepeatedCreateKeepsTheKind(String first, String second, String kind) throws SQLException {
         Numbers.run(east, "CREATE SEQUENCE orders " + first);
@@ -105,7 +104,10 @@ final class OrderedShardsIT {
         "CACHE 1000 ORDER, CACHE 20 ORDER",
         "CACHE 1000 ORDER, CACHE 1000",
         "CACHE 1000 ORDER, INCREMENT BY 50",
-        "CACHE 1000, CACHE 1000 ORDER"
+        "CACHE 1000, CACHE 1000 ORDER",
+        "CACHE 1000 ORDER, NO CACHE ORDER",
+        "CACHE 20, NO CACHE ORDER",
+        "CACHE 20, ''"
     })
     void aRepeatedCreateThatNamesOtherOptionsFails(String first, String second)
             throws SQLException {

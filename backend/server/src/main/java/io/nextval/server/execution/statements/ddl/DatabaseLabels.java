@@ -7,6 +7,9 @@ import io.nextval.server.command.ForDatabaseCommand;
 import io.nextval.server.command.value.Target;
 import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.state.view.SequenceInfo;
+import io.nextval.sql.statement.CreateSequence;
+import io.nextval.sql.statement.ForDatabase;
+import io.nextval.sql.statement.Statement;
 
 /**
  * Keeps the label of a database from moving back or dropping a sequence that has issued numbers.
@@ -18,6 +21,28 @@ public final class DatabaseLabels {
     private static final String NEVER_RECORDED = "a wrapping URL";
 
     private DatabaseLabels() {}
+
+    /**
+     * Removes the label from a CREATE with {@code NO CACHE ORDER} if the sequence exists and is not
+     * strict, so that it fails. The command alone does not show that the statement names a kind.
+     */
+    public static Command.Ticketed unlessOtherKind(
+            Statement statement, Command.Ticketed command, ClusterView view, int group) {
+        GroupReplica replica = view.replica(group);
+        if (replica != null
+                && statement instanceof ForDatabase of
+                && of.statement() instanceof CreateSequence create
+                && Long.valueOf(1).equals(create.options().cache())
+                && Boolean.TRUE.equals(create.options().ordered())
+                && command instanceof ForDatabaseCommand labelled
+                && labelled.command() instanceof CreateSequenceCommand plain
+                && !plain.ifNotExists()) {
+            SequenceInfo existing =
+                    replica.lastKnown(state -> state.sequenceInfo(plain.schema(), plain.name()));
+            return existing != null && existing.definition().leaderBlocks() ? plain : command;
+        }
+        return command;
+    }
 
     /** Returns the command to propose. */
     public static Command.Ticketed distrusted(

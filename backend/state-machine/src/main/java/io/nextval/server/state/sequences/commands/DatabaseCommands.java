@@ -114,18 +114,18 @@ public final class DatabaseCommands {
 
     /**
      * Whether a repeated CREATE accepts the existing definition. A tool or the owner may have
-     * chosen another kind than the migration, so a statement without CACHE accepts any, and CACHE
-     * with ORDER accepts a strict sequence. Entries before the cluster version of leader blocks
-     * require equal definitions.
+     * chosen another kind than the migration, so a strict and an ordered sequence stand in for each
+     * other. A cached one does not, because it gives up the order. Entries before the cluster
+     * version of leader blocks require equal definitions.
      */
     private boolean satisfies(SequenceDefinition existing, SequenceDefinition requested) {
         if (existing.withLeaderBlocks(false).equals(requested)) {
             return true;
         }
         boolean acceptsKind =
-                requested.cache() == 1
-                        ? existing.cache() > 1 && (requested.ordered() || !existing.ordered())
-                        : existing.cache() == 1 && requested.ordered() && existing.ordered();
+                existing.ordered()
+                        && requested.ordered()
+                        && (existing.cache() == 1 || requested.cache() == 1);
         SequenceOptions kind =
                 SequenceOptions.builder()
                         .cache(requested.cache())

@@ -363,6 +363,11 @@ public final class SequenceCommands {
                 && definition.ordered()
                 && definition.cache() > 1) {
             notices.add(Answers.servedStrictly(name, definition.cache()));
+        } else if (table.knowsLeaderBlocks()
+                && command.options().ordered() == null
+                && sequence.definition().ordered()
+                && !definition.ordered()) {
+            notices.add(Answers.losesOrder(name, definition.cache()));
         }
         return BlockLeases.hold(
                 sequence.blockUntilMillis(),

@@ -198,6 +198,7 @@ final class RestoreRefusalsIT {
                     ALTER SEQUENCE inv INCREMENT 5                            | move the sequence forward
                     ALTER SEQUENCE ids RESTART                                | move the sequence forward
                     ALTER SEQUENCE other CACHE 5                              | no sequence public.other
+                    ALTER SEQUENCE ids CACHE 5                                | give up the order
                     CREATE SEQUENCE ids                                       | already has
                     DROP SEQUENCE ids                                         | only CREATE SCHEMA
                     CREATE SEQUENZ x                                          | syntax error
