@@ -264,7 +264,7 @@ public final class ScriptRun {
         } else {
             commands.remember(sql);
             success =
-                    inDump && DumpedKinds.mayMakeOrdered(sql)
+                    (inDump && DumpedKinds.mayMakeOrdered(sql))
                             ? session.runWithoutNotices(sql, where)
                             : session.run(sql, List.of(), "", where);
         }

@@ -178,7 +178,7 @@ public final class LeaderBlocks {
         List<BarrierCommand> barriers = new ArrayList<>();
         List<Target> names = new ArrayList<>();
         int bytes = 0;
-        for (LeaderSequence source : byId.values()) {
+        for (LeaderSequence source : List.copyOf(byId.values())) {
             if (!source.wasIdle() || source.isTaking()) {
                 continue;
             } else if (!source.isOpen(term)) {

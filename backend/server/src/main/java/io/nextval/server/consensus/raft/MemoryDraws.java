@@ -58,7 +58,13 @@ public final class MemoryDraws {
                 "return of idle blocks",
                 IDLE_MILLIS,
                 IDLE_MILLIS,
-                () -> blocks.sweep().forEach(this::proposeIfLeading));
+                this::returnIdleBlocks);
+    }
+
+    private void returnIdleBlocks() {
+        for (BarrierCommand barrier : blocks.sweep()) {
+            var unused = proposeIfLeading(barrier); // the next sweep repeats a lost one
+        }
     }
 
     private CompletableFuture<Answer> proposeIfLeading(BarrierCommand barrier) {
