@@ -61,10 +61,17 @@ final class LeadershipTransfers {
 
     /** A leader that cannot commit in time has failed, and availability matters more than a gap. */
     private static boolean inTime(CompletableFuture<?> committed) {
-        return committed
-                .handle((done, failure) -> true)
-                .completeOnTimeout(false, COMMIT_MILLIS, TimeUnit.MILLISECONDS)
-                .join();
+        boolean ended =
+                committed
+                        .handle((done, failure) -> true)
+                        .completeOnTimeout(false, COMMIT_MILLIS, TimeUnit.MILLISECONDS)
+                        .join();
+        if (!ended) {
+            LOG.info(
+                    "a leader has not committed within {} ms, so its ordered sequences may get a gap",
+                    COMMIT_MILLIS);
+        }
+        return ended;
     }
 
     private boolean handOver(RaftServer server, GroupReplica replica, String target, String peer) {

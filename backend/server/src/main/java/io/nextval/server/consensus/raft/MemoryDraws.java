@@ -186,12 +186,12 @@ public final class MemoryDraws {
      * that it has. A follower asks for that too, because the group may lose its quorum with it.
      */
     CompletableFuture<?> stop() {
-        CompletableFuture<?> own = suspend();
-        return replica.leading()
-                        || replica.leader().isEmpty()
-                        || !replica.state().ordered().exists()
-                ? own
-                : replica.submit(new BarrierCommand(0, 0));
+        boolean unused = blocks.suspend();
+        // The barrier also follows a return that is in flight.
+        return replica.state().ordered().exists()
+                        && (replica.leading() || !replica.leader().isEmpty())
+                ? replica.submit(new BarrierCommand(0, 0))
+                : CompletableFuture.completedFuture(null);
     }
 
     /** A draw with a request id. One thread at a time moves it on. */

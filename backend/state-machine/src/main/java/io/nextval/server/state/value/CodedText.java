@@ -71,7 +71,7 @@ public enum CodedText {
                     "conflict in sequence \"%3$s\": the summary of the numbers %1$s to %2$s does not match their accounts here; nothing was added"
                             .formatted(values);
             case SERVED_BY_LEADER ->
-                    "sequence \"%2$s\" is served from the leader's memory, so a leader's failure can skip up to %1$s values; specify NO CACHE if it must have no gaps"
+                    "sequence \"%2$s\" is served from the leader's memory, so a leader's failure can skip up to %1$s values; specify NO CACHE ORDER if it must have no gaps"
                             .formatted(values);
             case LOSES_ORDER ->
                     "sequence \"%2$s\" is now cached, so its values are no longer in order across clients; specify CACHE %1$s ORDER to keep the order"
