@@ -307,9 +307,7 @@ public final class GroupState implements OfflineTransfers.Group {
         return sequences.transfers().balance();
     }
 
-    /**
-     * The unfinished transfer in which this group takes part, or null. The applying thread only.
-     */
+    /** The unfinished transfer that involves this group, or null. The applying thread only. */
     public Task.@Nullable Transfer currentTransfer() {
         return sequences.transfers().current();
     }

@@ -66,7 +66,7 @@ class TermCheckIT {
         assertOldBlockIsUnused();
     }
 
-    /** The replies to two rounds confirm the term, but n1 reads them only after the election. */
+    /** The reply to an earlier round confirms the term, but n1 reads it only after the election. */
     @Test
     void aCallDoesNotJoinARoundThatWasSentBeforeIt() throws IOException {
         group.addVoters("n2", "n3");
@@ -85,7 +85,8 @@ class TermCheckIT {
                                                 () -> askInto(new CompletableFuture<>()),
                                                 wait,
                                                 () -> askInto(late))));
-        until("the voters have confirmed the term", () -> group.checkReplies() >= replies + 2);
+        // A round asks only one of the two voters, unless it ranks them.
+        until("a voter has confirmed the term", () -> group.checkReplies() > replies);
         replaceLeaderBy("n2");
         resume.run();
 
